@@ -29,7 +29,7 @@ final class Appender {
             added AS (
               INSERT INTO %1$s (position, record)
               SELECT tail.position + item.place, item.record
-              FROM tail, unnest(?::bytea[], ?::bigint[]) AS item (record, place)
+              FROM tail, unnest(?::bytea[]) WITH ORDINALITY AS item (record, place)
               WHERE tail.position >= ? AND %2$s
               RETURNING 1)
             SELECT (SELECT position FROM tail), (SELECT count(*) FROM added), %2$s, pg_notify('%1$s', '');
@@ -96,12 +96,11 @@ final class Appender {
     /** Returns the position behind which the records are. */
     private long insert(Connection connection, List<Append> group) {
         long known = group.stream().mapToLong(Append::known).max().orElse(0);
-        PackedRows rows = new PackedRows(
-                group.stream().flatMap(append -> append.records().stream()).toList());
+        byte[][] records =
+                group.stream().flatMap(append -> append.records().stream()).toArray(byte[][]::new);
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setArray(1, connection.createArrayOf("bytea", rows.rows()));
-            statement.setArray(2, connection.createArrayOf("bigint", rows.ends()));
-            statement.setLong(3, known);
+            statement.setArray(1, connection.createArrayOf("bytea", records));
+            statement.setLong(2, known);
             statement.execute();
             return tail(statement, known);
         } catch (SQLException e) {

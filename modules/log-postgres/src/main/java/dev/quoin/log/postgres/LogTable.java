@@ -20,16 +20,16 @@ record LogTable(String name) {
     private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('%s', 0))";
 
     /**
-     * Records are kept as they are, because they may be encrypted and are read once by each member. Rows of up to a
-     * page stay in the table. Vacuum comes after a number of rows that does not grow with the table.
+     * Records are kept as they are, because they may be encrypted and are read once by each member. Those of up to a
+     * page stay in their row. Vacuum comes after a number of rows that does not grow with the table.
      */
     private static final String CREATE = """
             BEGIN;
             %2$s;
             CREATE TABLE IF NOT EXISTS %1$s (position bigint PRIMARY KEY, record bytea NOT NULL) WITH (
               toast_tuple_target = 8160,
-              autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 1000,
-              toast.autovacuum_vacuum_scale_factor = 0, toast.autovacuum_vacuum_threshold = 1000);
+              autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 10000,
+              toast.autovacuum_vacuum_scale_factor = 0, toast.autovacuum_vacuum_threshold = 10000);
             ALTER TABLE %1$s ALTER record SET STORAGE EXTERNAL;
             INSERT INTO %1$s SELECT 0, ''::bytea WHERE NOT EXISTS (SELECT FROM %1$s);
             COMMIT""";

@@ -8,6 +8,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
@@ -56,17 +58,25 @@ final class Reader {
     }
 
     private @Nullable LogBatch find(Connection connection, long after, int maxBytes) throws SQLException {
-        FoundRecords found = new FoundRecords(after + 1, maxBytes);
+        long first = after + 1;
+        List<byte[]> records = new ArrayList<>();
         try (PreparedStatement search = connection.prepareStatement(read)) {
             search.setLong(1, after);
             search.setInt(2, maxBytes);
             try (ResultSet rows = search.executeQuery()) {
                 while (rows.next()) {
-                    found.add(rows.getLong(1), rows.getBytes(2));
+                    byte[] record = rows.getBytes(2);
+                    if (record.length == 0) {
+                        records.clear();
+                        first = rows.getLong(1) + 1;
+                    } else {
+                        first = records.isEmpty() ? rows.getLong(1) : first;
+                        records.add(record);
+                    }
                 }
             }
         }
-        return found.isNothing() ? null : found.batch();
+        return records.isEmpty() && first == after + 1 ? null : new LogBatch(first, records);
     }
 
     private void requireTail(Connection connection, long after) throws SQLException {

@@ -17,10 +17,8 @@ final class Trimmer {
 
     private static final String REMOVE = "DELETE FROM %s WHERE position >= ? AND position < ?";
 
-    /** The row that says that the log begins behind it, which may be within another row. */
-    private static final String MARK = """
-            INSERT INTO %1$s AS row VALUES (?, '')
-            ON CONFLICT (position) DO UPDATE SET record = '' WHERE row.record <> ''""";
+    /** The record that says that the log begins behind it. */
+    private static final String MARK = "UPDATE %s SET record = '' WHERE position = ? AND record <> ''";
 
     private final Link link;
     private final LogTable table;

@@ -85,7 +85,7 @@ class MistakesTest {
                 Sql sql = new Sql(server)) {
             result(client.append(0, "a", "b"));
             sql.run("DELETE FROM emptied WHERE position > 1");
-            assertThat(failure(client.append(2, "c")).getMessage()).contains("ends at 0 and held 2 before");
+            assertThat(failure(client.append(2, "c")).getMessage()).contains("ends at 1 and held 2 before");
             assertThat(failure(client.read(2)).reason()).isEqualTo(Reason.CORRUPT);
             sql.run("TRUNCATE emptied");
             assertThat(failure(client.append(0, "c")).getMessage()).contains("somebody has emptied it");
