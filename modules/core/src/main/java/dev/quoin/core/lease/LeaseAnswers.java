@@ -3,7 +3,7 @@ package dev.quoin.core.lease;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
-import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
@@ -32,7 +32,6 @@ public final class LeaseAnswers {
     private static final String RENEW = "lease-keep-alive";
     private static final String TIME_TO_LIVE = "lease-time-to-live";
 
-    private final ConsensusNode consensus;
     private final LinearizableReads reads;
     private final LinearizableReads renewals;
     private final Lessor lessor;
@@ -45,13 +44,8 @@ public final class LeaseAnswers {
      *     applied
      */
     public LeaseAnswers(
-            ConsensusNode consensus,
-            LinearizableReads reads,
-            LinearizableReads renewals,
-            Lessor lessor,
-            LocalState state,
-            LeaderCalls leader) {
-        this.consensus = consensus;
+            LinearizableReads reads, LinearizableReads renewals, Lessor lessor, LocalState state, LeaderCalls leader) {
+
         this.reads = reads;
         this.renewals = renewals;
         this.lessor = lessor;
@@ -105,7 +99,7 @@ public final class LeaseAnswers {
                         .setID(request.getID())
                         .setTTL(ttl)
                         .build()),
-                error -> done.failed(new ClusterException(reason(error), error.text())));
+                error -> done.failed(failure(error)));
     }
 
     private LeaseTimeToLiveResponse lookHere(LeaseTimeToLiveRequest request) {
@@ -155,17 +149,8 @@ public final class LeaseAnswers {
             answer.failed(notLeading());
             return;
         }
-        consensus.readBarrier(new Completion<>() {
-            @Override
-            public void done(Long index) {
-                stillLeading(here, encoding(answer));
-            }
-
-            @Override
-            public void failed(ClusterException cause) {
-                answer.failed(cause);
-            }
-        });
+        reads.barrier(
+                Priority.NORMAL, () -> stillLeading(here, encoding(answer)), error -> answer.failed(failure(error)));
     }
 
     /** Takes a message for another member, to which it goes as bytes. */
@@ -183,15 +168,16 @@ public final class LeaseAnswers {
         };
     }
 
-    /** What the clock's error is between members. */
-    private static Reason reason(EtcdError error) {
-        return switch (error) {
+    /** Turns an error for clients into one for members. */
+    private static ClusterException failure(EtcdError error) {
+        Reason reason = switch (error) {
             case NO_LEADER -> Reason.NO_LEADER;
             case REQUEST_TOO_MANY_REQUESTS -> Reason.OVERLOADED;
             case STOPPED -> Reason.STOPPED;
             case LEADER_CHANGED, TIMEOUT_DUE_TO_LEADER_FAIL -> Reason.LEADER_CHANGED;
             default -> Reason.TIMEOUT;
         };
+        return new ClusterException(reason, error.text());
     }
 
     private static ClusterException notLeading() {

@@ -1,11 +1,10 @@
 package dev.quoin.core.lease;
 
-import dev.quoin.api.consensus.ConsensusNode;
-import dev.quoin.api.peer.ClusterException;
-import dev.quoin.api.peer.Completion;
+import dev.quoin.api.consensus.Priority;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.rpc.LeaseCheckpointRequest;
@@ -18,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 
 /** What the clock of the leases proposes. */
 public final class LeaseProposer implements LeaseProposals {
-    private final ConsensusNode consensus;
+    private final LinearizableReads reads;
     private final Proposer proposer;
     private final Supplier<Caller> root;
 
     /** @param root the user who may revoke any lease */
-    public LeaseProposer(ConsensusNode consensus, Proposer proposer, Supplier<Caller> root) {
-        this.consensus = consensus;
+    public LeaseProposer(LinearizableReads reads, Proposer proposer, Supplier<Caller> root) {
+        this.reads = reads;
         this.proposer = proposer;
         this.root = root;
     }
@@ -36,21 +35,17 @@ public final class LeaseProposer implements LeaseProposals {
      */
     @Override
     public void revoke(List<Ended> leases) {
-        consensus.readBarrier(new Completion<>() {
-            @Override
-            public void done(Long index) {
-                for (Ended lease : leases) {
-                    if (lease.stillEnded().getAsBoolean()) {
-                        proposeRevocation(lease.id());
-                    }
-                }
-            }
-
-            @Override
-            public void failed(ClusterException cause) {
-                // The leases come up again.
-            }
+        reads.barrier(Priority.URGENT, () -> revokeIfStillEnded(leases), error -> {
+            // The leases come up again.
         });
+    }
+
+    private void revokeIfStillEnded(List<Ended> leases) {
+        for (Ended lease : leases) {
+            if (lease.stillEnded().getAsBoolean()) {
+                proposeRevocation(lease.id());
+            }
+        }
     }
 
     private void proposeRevocation(long id) {

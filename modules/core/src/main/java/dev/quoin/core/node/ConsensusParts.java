@@ -116,8 +116,8 @@ final class ConsensusParts {
                 options.leases().urgentRevokes(),
                 environment.tracing());
         events.proposer(proposer);
-        storage.lessor.proposeThrough(new LeaseProposer(consensus, proposer, storage.auth.authentication::root));
         reads = parts.add(new LinearizableReads(consensus, confirmed, host, timeout));
+        storage.lessor.proposeThrough(new LeaseProposer(reads, proposer, storage.auth.authentication::root));
         renewals = options.leases().fastKeepAlive()
                 ? parts.add(LinearizableReads.ofLeader(consensus, host, timeout))
                 : reads;
@@ -139,6 +139,7 @@ final class ConsensusParts {
         upkeep = new Upkeep(
                 context,
                 proposer,
+                reads,
                 pending,
                 quota,
                 config.member().withoutVersion(),

@@ -93,7 +93,7 @@ final class Services {
         new HealthService().register(methods);
         new ReflectionService(methods).register();
         methods.streaming(
-                EtcdMethods.RECORDER_RECORD, new RecorderService(log.recorder, log.consensus, storage.store)::open);
+                EtcdMethods.RECORDER_RECORD, new RecorderService(log.recorder, log.reads, storage.store)::open);
         HeldWatches watches = new HeldWatches(storage.watches, storage.auth.authentication);
         methods.unary(EtcdMethods.WATCHERS_LIST, (call, caller, request) -> watches.list(call));
         Contenders contenders = new Contenders(new LocalApi(methods), log.housekeeping);
@@ -145,8 +145,7 @@ final class Services {
     }
 
     private void leases() {
-        LeaseAnswers answers =
-                new LeaseAnswers(log.consensus, log.reads, log.renewals, storage.lessor, state, log.leaderCalls);
+        LeaseAnswers answers = new LeaseAnswers(log.reads, log.renewals, storage.lessor, state, log.leaderCalls);
         answers.register(environment.peers());
         new LeaseService(
                         state,

@@ -115,6 +115,19 @@ public final class LinearizableReads implements AutoCloseable {
             read.run();
             return;
         }
+        await(loop, priority, read, refused);
+    }
+
+    /**
+     * Runs a step of the member's own work once a quorum has confirmed the leader, and all that was committed by then
+     * is applied. A single member waits for that too. Both callbacks run on any thread, and must neither block nor
+     * throw.
+     */
+    public void barrier(Priority priority, Runnable passed, Consumer<EtcdError> refused) {
+        await(Runnable::run, priority, passed, refused);
+    }
+
+    private void await(Executor loop, Priority priority, Runnable read, Consumer<EtcdError> refused) {
         long deadline = host.clock().nanoTime() + timeoutNanos;
         if (!add(new WaitingRead(loop, read, refused, deadline), priority)) {
             refused.accept(EtcdError.REQUEST_TOO_MANY_REQUESTS);

@@ -1,14 +1,12 @@
 package dev.quoin.core.record;
 
-import dev.quoin.api.consensus.ConsensusNode;
-import dev.quoin.api.peer.ClusterException;
-import dev.quoin.api.peer.Completion;
+import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.answer.Answers;
-import dev.quoin.core.answer.ConsensusErrors;
 import dev.quoin.core.answer.Decoding;
+import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.store.Store;
 import dev.quoin.protocol.record.RecordRequest;
 import java.nio.ByteBuffer;
@@ -16,12 +14,12 @@ import java.nio.ByteBuffer;
 /** The Recorder service: streams what this member carries out. */
 public final class RecorderService {
     private final Recorder recorder;
-    private final ConsensusNode consensus;
+    private final LinearizableReads reads;
     private final Store store;
 
-    public RecorderService(Recorder recorder, ConsensusNode consensus, Store store) {
+    public RecorderService(Recorder recorder, LinearizableReads reads, Store store) {
         this.recorder = recorder;
-        this.consensus = consensus;
+        this.reads = reads;
         this.store = store;
     }
 
@@ -52,7 +50,11 @@ public final class RecorderService {
                 call.close(StatusCode.RESOURCE_EXHAUSTED, "too many recordings run on this member already");
                 return;
             }
-            consensus.readBarrier(new Begin(recording, call));
+            // The batch that was under way when the recording began to listen is over once the barrier is passed.
+            reads.barrier(Priority.NORMAL, () -> recording.begin(store.revision()), error -> {
+                recorder.end(recording);
+                Answers.fail(call, error);
+            });
         }
 
         @Override
@@ -63,28 +65,6 @@ public final class RecorderService {
         @Override
         public void onCancel() {
             recorder.end(recording);
-        }
-    }
-
-    /** The batch that was under way when the recording began to listen is over once the barrier is passed. */
-    private final class Begin implements Completion<Long> {
-        private final Recording recording;
-        private final Call call;
-
-        Begin(Recording recording, Call call) {
-            this.recording = recording;
-            this.call = call;
-        }
-
-        @Override
-        public void done(Long index) {
-            recording.begin(store.revision());
-        }
-
-        @Override
-        public void failed(ClusterException cause) {
-            recorder.end(recording);
-            Answers.fail(call, ConsensusErrors.of(cause.reason()));
         }
     }
 }

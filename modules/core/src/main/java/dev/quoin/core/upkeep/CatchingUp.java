@@ -2,10 +2,10 @@ package dev.quoin.core.upkeep;
 
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
-import dev.quoin.api.peer.ClusterException;
-import dev.quoin.api.peer.Completion;
+import dev.quoin.core.read.LinearizableReads;
 
 /**
  * Finds out when this member has caught up with what happened while it was away. One answered barrier does not tell: a
@@ -18,6 +18,7 @@ final class CatchingUp {
     static final long MOST_WAITING = 1000;
 
     private final ConsensusNode consensus;
+    private final LinearizableReads reads;
     private final Agent agent;
     private final Clock clock;
     private final long soonNanos;
@@ -32,8 +33,15 @@ final class CatchingUp {
      * @param soonNanos how long a member takes to apply what is missing when it is up to date
      * @param caughtUp is run once, on the agent
      */
-    CatchingUp(ConsensusNode consensus, Agent agent, Clock clock, long soonNanos, Runnable caughtUp) {
+    CatchingUp(
+            ConsensusNode consensus,
+            LinearizableReads reads,
+            Agent agent,
+            Clock clock,
+            long soonNanos,
+            Runnable caughtUp) {
         this.consensus = consensus;
+        this.reads = reads;
         this.agent = agent;
         this.clock = clock;
         this.soonNanos = soonNanos;
@@ -51,17 +59,10 @@ final class CatchingUp {
         }
         asking = true;
         long asked = clock.nanoTime();
-        consensus.readBarrier(new Completion<>() {
-            @Override
-            public void done(Long index) {
-                agent.offer(() -> answered(clock.nanoTime() - asked));
-            }
-
-            @Override
-            public void failed(ClusterException cause) {
-                agent.offer(() -> asking = false);
-            }
-        });
+        reads.barrier(
+                Priority.URGENT,
+                () -> agent.offer(() -> answered(clock.nanoTime() - asked)),
+                error -> agent.offer(() -> asking = false));
     }
 
     private void answered(long nanos) {

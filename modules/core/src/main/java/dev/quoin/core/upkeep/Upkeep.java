@@ -12,6 +12,7 @@ import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.propose.PendingRequests;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.internal.InternalRaftRequest;
@@ -58,6 +59,7 @@ public final class Upkeep {
     public Upkeep(
             MemberContext context,
             Proposer proposer,
+            LinearizableReads reads,
             PendingRequests pending,
             Quota quota,
             MemberInfo info,
@@ -70,7 +72,7 @@ public final class Upkeep {
         this.pending = pending;
         this.quota = quota;
         this.info = info;
-        this.catchingUp = new CatchingUp(consensus, agent, clock, electionNanos, this::tellIfReady);
+        this.catchingUp = new CatchingUp(consensus, reads, agent, clock, electionNanos, this::tellIfReady);
     }
 
     public void start() {

@@ -19,7 +19,9 @@ class V2RequestsTest {
         byte[] logged = v2("PUT", "/0/version", "3.5.0").toByteArray();
         LoggedEntry entry = new LoggedEntry(9, 2, LoggedEntry.Kind.COMMAND, List.of(), logged);
         ByteString exported = EtcdEntries.toEtcd(entry, "3.7.0").getData();
-        assertThat(InternalRaftRequest.parseFrom(exported).getClusterVersionSet().getVer())
+        assertThat(InternalRaftRequest.parseFrom(exported)
+                        .getClusterVersionSet()
+                        .getVer())
                 .isEqualTo("3.5.0");
     }
 

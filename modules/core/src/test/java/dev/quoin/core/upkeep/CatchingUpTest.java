@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.core.read.ConfirmedReads;
+import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.testkit.host.SimHost;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +24,9 @@ class CatchingUpTest {
     private final Agent agent = host.startAgent("upkeep", 64, () -> {});
     private final BehindLog log = new BehindLog(host);
     private final List<Long> gaps = new ArrayList<>();
-    private final CatchingUp catchingUp = new CatchingUp(log, agent, host.clock(), ELECTION, () -> gaps.add(log.gap()));
+    private final LinearizableReads reads = new LinearizableReads(log, new ConfirmedReads(0), host, 7 * ELECTION);
+    private final CatchingUp catchingUp =
+            new CatchingUp(log, reads, agent, host.clock(), ELECTION, () -> gaps.add(log.gap()));
 
     @Test
     void oneThatIsUpToDateHasCaughtUpWithTheFirstAnswer() {
