@@ -9,12 +9,18 @@ import java.io.PrintStream;
 final class Exchange {
     private Exchange() {}
 
-    static void print(Run run, Seen member, Survey survey, Program wanted, Supervisor supervisor) {
+    static void print(Run run, Seen member, Survey survey, Program wanted, Supervisor supervisor, String version) {
         PrintStream out = run.out();
         out.println();
         out.println("On the machine of " + member.name() + ", "
                 + Raw.ofText(String.join(",", member.member().getPeerURLsList())) + ", with "
                 + HumanBytes.format(member.status().getDbSize()) + " free below /var/lib:");
+        out.println("  # go on only if these checks pass");
+        out.println("  " + roomCheck(member.status().getDbSize()));
+        if (wanted == Program.QUOIN) {
+            out.println("  " + supervisor.settingsCheck());
+        }
+        out.println("  # the exchange");
         if (member.leads() && survey.members().size() > 1) {
             Seen other = survey.members().stream()
                     .filter(seen -> !seen.leads())
@@ -23,11 +29,16 @@ final class Exchange {
             out.println(
                     "  quoinctl move-leader " + Long.toHexString(other.member().getID()));
         }
-        String status = member.status().getStorageVersion();
-        String version = status.matches("3\\.[567]\\..*") ? status.substring(0, 3) : "3.6";
+
         supervisor.commands(wanted, version).forEach(command -> out.println("  " + command));
         if (survey.members().size() == 1) {
             out.println("Nobody is served meanwhile, as there is no other member.");
         }
+    }
+
+    /** Free disk, like flags and the files of certificates, can be seen on the member's machine only. */
+    private static String roomCheck(long bytes) {
+        return "df -Pk /var/lib | awk 'NR == 2 && $4 < " + Math.ceilDiv(bytes, 1024)
+                + " { print \"too little free disk\"; exit 1 }'";
     }
 }

@@ -29,6 +29,10 @@ public final class MigrateClusterCommand {
                 .flags(
                         Flag.string("to", "quoin", "what the members are to become: quoin, or etcd for the way back"),
                         Flag.bool("kubeadm", "the members are static pods of kubeadm, not services of systemd"),
+                        Flag.string(
+                                "etcd-version",
+                                "",
+                                "with --to=etcd, the oldest etcd that will run: 3.5, 3.6 or 3.7; by default the lowest version in the cluster"),
                         Flag.bool("check", "say what stands in the way and what comes next, and end"),
                         Flag.duration("step-timeout", "1h", "how long to wait for one member"))
                 .does(arguments -> migrate(new Run(arguments)));
@@ -39,21 +43,26 @@ public final class MigrateClusterCommand {
         Program wanted = wanted(run.flags().text("to"));
         Supervisor supervisor = run.flags().on("kubeadm") ? Supervisor.KUBEADM : Supervisor.SYSTEMD;
         Duration patience = run.flags().duration("step-timeout");
+        String version = run.flags().text("etcd-version");
+        if (!version.isEmpty() && (wanted != Program.ETCD || !version.matches("3\\.[567]"))) {
+            throw ExitException.badArguments("--etcd-version must be 3.5, 3.6 or 3.7, and needs --to=etcd");
+        }
         while (true) {
             Survey survey = Survey.of(run);
             run.out().println("The members:");
             survey.print(run);
             requireReady(survey.obstacles(run));
+            requireReady(survey.certificateFaults());
             Seen next = survey.next(wanted);
             if (next == null) {
                 run.out().println("All members are " + wanted.text + ".");
                 return;
             }
-            Exchange.print(run, next, survey, wanted, supervisor);
+            Exchange.print(run, next, survey, wanted, supervisor, version.isEmpty() ? survey.etcdVersion() : version);
             if (run.flags().on("check")) {
                 return;
             }
-            await(run, next.member().getID(), wanted, patience);
+            await(run, survey, next.member().getID(), wanted, patience);
         }
     }
 
@@ -73,12 +82,12 @@ public final class MigrateClusterCommand {
     }
 
     /** Until the member is what it is to be, and nothing else is wrong. */
-    private static void await(Run run, long member, Program wanted, Duration patience) {
+    private static void await(Run run, Survey before, long member, Program wanted, Duration patience) {
         run.out().println("Waiting until it serves as " + wanted.text + " ...");
         long end = System.nanoTime() + patience.toNanos();
         String told = "";
         while (true) {
-            Survey survey = Survey.of(run);
+            Survey survey = before.again(run);
             boolean done =
                     survey.members().stream().anyMatch(seen -> seen.member().getID() == member && seen.isA(wanted));
             List<String> obstacles = done ? survey.obstacles(run) : List.of();
@@ -95,8 +104,7 @@ public final class MigrateClusterCommand {
             if (System.nanoTime() - end > 0) {
                 throw ExitException.of(
                         ExitCode.ERROR,
-                        "it did not within --step-timeout; begin again to go on, or undo the step: "
-                                + "the former data directory is unchanged, and only the exchanged program may run");
+                        "it did not within --step-timeout; begin again to go on, or undo the step: the former data directory may be used again only if the new program has never run");
             }
             pause();
         }

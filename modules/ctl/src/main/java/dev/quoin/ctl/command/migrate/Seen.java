@@ -63,16 +63,11 @@ record Seen(Member member, @Nullable Program program, StatusResponse status, Str
         return name + " (" + Long.toHexString(member.getID()) + ")";
     }
 
-    /** The hash of its keys up to a revision, with the compaction that it was seen from; null where it has none. */
-    @Nullable
-    String hash(Run run, long revision) {
+    /** Asks for the hash of its keys up to a revision. */
+    HashKVResponse hash(Run run, long revision) throws TlsException, RpcException {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         try (Client client = Client.open(at(run, member))) {
-            HashKVResponse hash =
-                    client.call(EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class, run.freshLimit());
-            return Integer.toUnsignedString(hash.getHash()) + " at compaction " + hash.getCompactRevision();
-        } catch (TlsException | RpcException e) {
-            return null;
+            return client.call(EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class, run.freshLimit());
         }
     }
 }

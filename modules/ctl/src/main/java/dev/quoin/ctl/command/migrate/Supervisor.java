@@ -8,6 +8,11 @@ enum Supervisor {
     /** A service each for etcd and for Quoin, which have data directories of their own. */
     SYSTEMD {
         @Override
+        String settingsCheck() {
+            return "(set -a; . /etc/quoin/member.env; quoin config --check)";
+        }
+
+        @Override
         List<String> commands(Program wanted, String version) {
             return wanted == Program.QUOIN
                     ? List.of(
@@ -26,6 +31,11 @@ enum Supervisor {
     /** One static pod, whose manifest names the data directory of both. */
     KUBEADM {
         @Override
+        String settingsCheck() {
+            return "quoin config --check $(sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/etcd.yaml) --data-dir=/var/lib/quoin";
+        }
+
+        @Override
         List<String> commands(Program wanted, String version) {
             List<String> commands = new ArrayList<>(List.of(
                     "mv /etc/kubernetes/manifests/etcd.yaml /root/etcd.yaml",
@@ -33,17 +43,20 @@ enum Supervisor {
             if (wanted == Program.QUOIN) {
                 commands.add("mv -T /var/lib/etcd /var/lib/etcd.old");
                 commands.add("quoinutl import --from-etcd /var/lib/etcd.old --data-dir /var/lib/etcd");
-                commands.add("sed -i 's|image: .*|image: quoin:TAG|' /root/etcd.yaml");
+                commands.add("sed -i.old 's|image: .*|image: quoin:TAG|' /root/etcd.yaml");
             } else {
                 commands.add("mv -T /var/lib/etcd /var/lib/quoin.old");
                 commands.add("quoinutl export --data-dir /var/lib/quoin.old --to-etcd /var/lib/etcd --etcd-version "
                         + version);
-                commands.add("sed -i 's|image: .*|image: registry.k8s.io/etcd:TAG|' /root/etcd.yaml");
+                commands.add("sed -i \"s|image: .*|$(grep -o 'image: .*' /root/etcd.yaml.old)|\" /root/etcd.yaml");
             }
             commands.add("mv /root/etcd.yaml /etc/kubernetes/manifests/etcd.yaml");
             return commands;
         }
     };
+
+    /** Returns the command by which Quoin reads the member's flags and certificates, while etcd still runs. */
+    abstract String settingsCheck();
 
     /** @param version of an etcd that is to run, without the last number */
     abstract List<String> commands(Program wanted, String version);

@@ -11,11 +11,10 @@ import dev.quoin.protocol.rpc.Member;
 import dev.quoin.protocol.rpc.MemberListRequest;
 import dev.quoin.protocol.rpc.MemberListResponse;
 import dev.quoin.protocol.rpc.StatusResponse;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** All members at one moment, and what stands in the way of exchanging one of them. */
@@ -37,6 +36,12 @@ record Survey(List<Seen> members) {
         } catch (RpcException e) {
             throw run.failure(ExitCode.ERROR, "cannot list the members", e);
         }
+    }
+
+    /** Asks the same members again, each at its own URLs: the endpoint that listed them may be the one that is away. */
+    Survey again(Run run) {
+        return new Survey(
+                members.stream().map(seen -> Seen.of(run, seen.member())).toList());
     }
 
     /** Who is to be exchanged next, or null: the leader last, as its clients and the others notice it most. */
@@ -79,29 +84,30 @@ record Survey(List<Seen> members) {
                 found.add(seen.name() + " is " + (committed - status.getRaftAppliedIndex()) + " entries behind");
             }
         }
-        if (found.isEmpty() && !haveSameHash(run)) {
-            found.add("the members have different hashes: see endpoint hashkv --cluster, and replace the one that "
-                    + "differs");
-        }
-        return found.stream().distinct().toList();
+        return found.isEmpty()
+                ? HashComparison.obstacles(run, members)
+                : found.stream().distinct().toList();
     }
 
-    /** At a revision that all of them have. Who has compacted differently cannot be compared just now. */
-    private boolean haveSameHash(Run run) {
-        long revision = members.stream()
-                .mapToLong(seen -> seen.status().getHeader().getRevision())
-                .min()
-                .orElse(0);
-        Set<String> hashes = new HashSet<>();
-        Set<String> compactions = new HashSet<>();
-        for (Seen seen : members) {
-            String hash = seen.hash(run, revision);
-            if (hash != null) {
-                hashes.add(hash);
-                compactions.add(hash.substring(hash.indexOf(' ')));
-            }
-        }
-        return hashes.size() <= 1 || compactions.size() > 1;
+    /** Returns a line for each certificate with which members could not connect again. */
+    List<String> certificateFaults() {
+        return members.stream()
+                .flatMap(seen -> seen.member().getPeerURLsList().stream())
+                .flatMap(url -> PeerCertificate.fault(url, Instant.now()).stream())
+                .toList();
+    }
+
+    /** Returns the version of the oldest etcd that runs, or else that of the cluster, without the last number. */
+    String etcdVersion() {
+        return members.stream()
+                .map(seen -> seen.isA(Program.ETCD)
+                        ? seen.status().getVersion()
+                        : seen.status().getStorageVersion())
+                .filter(version -> version.matches(KNOWN))
+                .map(version -> version.substring(0, 3))
+                .sorted()
+                .findFirst()
+                .orElse("3.6");
     }
 
     void print(Run run) {

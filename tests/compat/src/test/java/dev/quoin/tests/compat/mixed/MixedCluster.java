@@ -4,6 +4,7 @@ import static dev.quoin.tests.compat.mixed.Members.PATIENCE;
 import static dev.quoin.tests.compat.mixed.Members.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.quoin.tests.harness.BackgroundCommand;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
@@ -189,6 +190,11 @@ final class MixedCluster implements AutoCloseable {
                 .run("", PATIENCE)
                 .expectSuccess()
                 .text();
+    }
+
+    /** Begins a command that knows of one member only. */
+    BackgroundCommand quoinctlAt(String name, String... arguments) {
+        return new Command(words(places.get(name).clientEndpoint(), arguments)).background();
     }
 
     List<String> names() {

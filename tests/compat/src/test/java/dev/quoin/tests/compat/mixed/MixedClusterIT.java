@@ -14,6 +14,7 @@ import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.tests.harness.ApiClient;
+import dev.quoin.tests.harness.BackgroundCommand;
 import dev.quoin.tests.harness.Peer;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,12 +51,19 @@ class MixedClusterIT {
         cluster.found("e1", "e2", "e3");
         cluster.members().putThroughAll("before");
         assertThat(cluster.quoinctl("migrate-cluster", "--check")).contains("quoinutl import --from-etcd");
-        for (String member : List.of("e1", "e2", "e3")) {
-            cluster.exchange(member, true);
-            cluster.members().putThroughAll("with a Quoin at " + member);
-            cluster.members().assertSameHash();
+        cluster.members().lead("e3");
+        // The guide outlives the member at its endpoint.
+        try (BackgroundCommand guide = cluster.quoinctlAt("e1", "migrate-cluster", "--command-timeout=30s")) {
+            for (String member : List.of("e1", "e2", "e3")) {
+                awaitLine(guide, "On the machine of " + member);
+                cluster.exchange(member, true);
+                cluster.members().putThroughAll("with a Quoin at " + member);
+                cluster.members().assertSameHash();
+            }
+            awaitLine(guide, "All members are quoin.");
         }
-        assertThat(cluster.quoinctl("migrate-cluster")).contains("All members are quoin.");
+        assertThat(cluster.quoinctl("migrate-cluster", "--check", "--to=etcd", "--etcd-version=3.5"))
+                .contains("--etcd-version 3.5");
         // They speak their own language by now, on the same data.
         cluster.restart("e1");
         cluster.members().putThroughAll("started again");
@@ -143,6 +151,10 @@ class MixedClusterIT {
         cluster.join("n1");
         cluster.members().putThroughAll("with a later one");
         cluster.members().assertSameHash();
+    }
+
+    private static void awaitLine(BackgroundCommand command, String beginning) {
+        command.output().awaitLine(line -> line.startsWith(beginning), Members.PATIENCE, beginning);
     }
 
     /** Writes, leases and compactions through every member, under one leader. */

@@ -90,7 +90,7 @@ class EtcdExchangeIT {
     private void assertPrinted(List<String> commands, String to) {
         assertThat(ask(3, "migrate-cluster", "--kubeadm", "--check", to).lines().map(String::strip))
                 .containsSubsequence(commands.stream()
-                        .map(command -> command.replaceFirst("(image: [^|]*:)[^|]*", "$1TAG"))
+                        .map(command -> command.replaceFirst("(image: quoin:)[^|]*", "$1TAG"))
                         .toList());
     }
 

@@ -35,8 +35,7 @@ final class StaticPod {
             Files.createDirectories(manifest(node).getParent());
             Files.createDirectory(folder.resolve("cp" + node + "/root"));
             Files.writeString(
-                    manifest(node),
-                    Files.readString(FILE).replaceFirst("image: .*", "image: registry.k8s.io/etcd:TAG"));
+                    manifest(node), here(node, Files.readString(FILE)).replaceFirst("image: .*", "image: etcd:TAG"));
         }
     }
 

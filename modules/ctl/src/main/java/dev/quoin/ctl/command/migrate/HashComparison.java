@@ -1,0 +1,71 @@
+package dev.quoin.ctl.command.migrate;
+
+import dev.quoin.ctl.client.RpcException;
+import dev.quoin.ctl.client.TlsException;
+import dev.quoin.ctl.run.Run;
+import dev.quoin.protocol.rpc.HashKVResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/**
+ * The hashes of all members at one revision.
+ *
+ * @param failures a line for each member that has told none
+ */
+record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
+    /** A compaction that passes meanwhile spoils one attempt. */
+    private static final int ATTEMPTS = 3;
+
+    /** Returns why the members cannot be said to have the same data. */
+    static List<String> obstacles(Run run, List<Seen> members) {
+        HashComparison comparison = of(run, members);
+        for (int i = 1; i < ATTEMPTS && !comparison.isPossible(); i++) {
+            comparison = of(
+                    run,
+                    members.stream().map(seen -> Seen.of(run, seen.member())).toList());
+        }
+        return comparison.obstacles();
+    }
+
+    private static HashComparison of(Run run, List<Seen> members) {
+        long revision = members.stream()
+                .mapToLong(seen -> seen.status().getHeader().getRevision())
+                .min()
+                .orElse(0);
+        List<HashKVResponse> hashes = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        for (Seen seen : members) {
+            try {
+                hashes.add(seen.hash(run, revision));
+            } catch (TlsException e) {
+                failures.add(seen.name() + " tells no hash: " + e.getMessage());
+            } catch (RpcException e) {
+                failures.add(seen.name() + " tells no hash: " + e.text());
+            }
+        }
+        return new HashComparison(hashes, failures);
+    }
+
+    private boolean isPossible() {
+        return failures.isEmpty() && allHaveSame(HashKVResponse::getCompactRevision);
+    }
+
+    List<String> obstacles() {
+        if (!failures.isEmpty()) {
+            return failures;
+        }
+        if (!isPossible()) {
+            return List.of(
+                    "the hashes cannot be compared, because they follow different compactions: put a key, and try again");
+        }
+        return allHaveSame(HashKVResponse::getHash)
+                ? List.of()
+                : List.of(
+                        "the members have different hashes: see endpoint hashkv --cluster, and replace the one that differs");
+    }
+
+    private boolean allHaveSame(ToLongFunction<HashKVResponse> field) {
+        return hashes.stream().mapToLong(field).distinct().count() <= 1;
+    }
+}

@@ -1,0 +1,77 @@
+package dev.quoin.ctl.command.migrate;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks at the certificate that a member shows to other members. Their connections outlive it, so a cluster can look
+ * healthy although no member that is stopped could come back.
+ */
+final class PeerCertificate implements X509TrustManager {
+    private static final int PATIENCE_MILLIS = 2000;
+
+    private @Nullable X509Certificate shown;
+
+    private PeerCertificate() {}
+
+    /** Returns the fault of the certificate at a URL; none where no certificate can be seen from here. */
+    static Optional<String> fault(String url, Instant now) {
+        X509Certificate certificate = url.startsWith("https:") ? at(url) : null;
+        if (certificate == null) {
+            return Optional.empty();
+        }
+        Instant from = certificate.getNotBefore().toInstant();
+        Instant until = certificate.getNotAfter().toInstant();
+        return now.isBefore(from) || now.isAfter(until)
+                ? Optional.of(
+                        "the certificate at " + url + " is valid from " + from + " until " + until + ": renew it first")
+                : Optional.empty();
+    }
+
+    private static @Nullable X509Certificate at(String url) {
+        PeerCertificate observer = new PeerCertificate();
+        try {
+            observer.beginHandshake(URI.create(url));
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            // The handshake never succeeds. Ports for members are often closed to operators, which is no fault.
+        }
+        return observer.shown;
+    }
+
+    private void beginHandshake(URI url) throws IOException, GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, new TrustManager[] {this}, null);
+        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket()) {
+            socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), PATIENCE_MILLIS);
+            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.startHandshake();
+        }
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        shown = chain[0];
+        throw new CertificateException("nobody is trusted");
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        throw new CertificateException("nobody is trusted");
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return new X509Certificate[0];
+    }
+}

@@ -1,0 +1,37 @@
+package dev.quoin.ctl.command.migrate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.protocol.rpc.HashKVResponse;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HashComparisonTest {
+    @Test
+    void equalHashesOfAllStandInNoWay() {
+        assertThat(obstacles(hash(7, 3), hash(7, 3))).isEmpty();
+    }
+
+    @Test
+    void differentHashesDo() {
+        assertThat(obstacles(hash(7, 3), hash(8, 3))).singleElement().asString().contains("different hashes");
+    }
+
+    @Test
+    void hashesThatWereNotComparedDoNotCountAsEqual() {
+        assertThat(obstacles(hash(7, 3), hash(8, 4))).singleElement().asString().contains("cannot be compared");
+        assertThat(new HashComparison(List.of(hash(7, 3)), List.of("m2 tells no hash")).obstacles())
+                .containsExactly("m2 tells no hash");
+    }
+
+    private static List<String> obstacles(HashKVResponse... hashes) {
+        return new HashComparison(List.of(hashes), List.of()).obstacles();
+    }
+
+    private static HashKVResponse hash(int hash, long compacted) {
+        return HashKVResponse.newBuilder()
+                .setHash(hash)
+                .setCompactRevision(compacted)
+                .build();
+    }
+}
