@@ -4,7 +4,9 @@ import dev.quoin.tests.robustness.StoppedProcess;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Faults of a minority of the members under load, chosen at random. Each ends before the next begins. */
@@ -17,6 +19,7 @@ final class Faults {
     private final Members members;
     private final Load load;
     private final Random random;
+    private final Map<String, Integer> counts = new TreeMap<>();
     private long since;
     private long termBefore;
 
@@ -44,6 +47,7 @@ final class Faults {
         Member leader = members.leader();
         String what = victims + " " + fault + ", led by " + leader;
         System.out.println(what);
+        counts.merge(fault.toString(), 1, Integer::sum);
         if (victims.contains(leader)) {
             load.gap(what);
             strike(fault, victims, () -> {
@@ -58,6 +62,19 @@ final class Faults {
         if (term() > termBefore) {
             load.excuse(what, since);
             System.out.println("an election that nobody had asked for:\n" + elections());
+        }
+    }
+
+    /** Returns how often each fault has struck, and which kind has sent snapshots to which. */
+    Map<String, Integer> counts() {
+        return counts;
+    }
+
+    private void countSnapshot(Member started) {
+        if (started.timesLogged("receiving snapshot") + started.timesLogged("applied snapshot") > 0) {
+            String way = members.leader().spec().program().kind() + " to "
+                    + started.spec().program().kind();
+            counts.merge("snapshot from " + way, 1, Integer::sum);
         }
     }
 
@@ -116,9 +133,10 @@ final class Faults {
         }
     }
 
-    private static void start(List<Member> victims) {
+    private void start(List<Member> victims) {
         victims.forEach(Member::launch);
         victims.forEach(Member::awaitReady);
+        victims.forEach(this::countSnapshot);
     }
 
     private void awaitBack(List<Member> victims) {

@@ -181,8 +181,7 @@ final class Load implements AutoCloseable {
         workers.check();
         System.out.println(puts.summary());
         System.out.println(reads.summary());
-        puts.verify();
-        reads.verify();
+
         Member any = members.up().getFirst();
         try (MemberClient client = any.client()) {
             history.verifyAll(client.api());
@@ -190,5 +189,8 @@ final class Load implements AutoCloseable {
             client.count("key/", false);
             members.requireEqualHashes(client.revision());
         }
+        // Last, because a failed request must not hide a lost one.
+        puts.verify();
+        reads.verify();
     }
 }

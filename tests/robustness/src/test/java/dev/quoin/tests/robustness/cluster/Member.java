@@ -126,6 +126,11 @@ final class Member implements AutoCloseable {
         user = forUser;
     }
 
+    /** Counts the lines with a text in the log of the running process. */
+    long timesLogged(String text) {
+        return node.log().soFar().stream().filter(line -> line.contains(text)).count();
+    }
+
     long id() {
         try (MemberClient client = client()) {
             return client.status().getHeader().getMemberId();

@@ -54,12 +54,27 @@ class MixedMembersIT {
             do {
                 faults.next();
             } while (System.nanoTime() < end);
+            System.out.println(faults.counts());
             load.verify();
+            awaitCorruptionCheck(members, members.get(kinds.indexOf('e')));
             for (Member member : members.all()) {
                 try (MemberClient client = member.client()) {
                     assertThat(client.status().getErrorsList()).as("alarms").isEmpty();
                 }
             }
         }
+    }
+
+    /** Only a leader compares hashes, and it passes over members whose answer it cannot use. */
+    private static void awaitCorruptionCheck(Members members, Member etcd) {
+        String withAll = "\"number-of-peers-checked\":" + (members.all().size() - 1);
+        long before = etcd.timesLogged(withAll);
+        Member leader = members.leader();
+        if (leader != etcd) {
+            try (MemberClient client = leader.client()) {
+                Membership.moveLeader(client, etcd.id());
+            }
+        }
+        Eventually.until(etcd + " compares its hash with all others", () -> etcd.timesLogged(withAll) > before);
     }
 }
