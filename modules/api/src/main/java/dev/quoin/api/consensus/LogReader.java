@@ -19,7 +19,9 @@ public interface LogReader extends AutoCloseable {
     /** Returns the latest term that the log knows of; 0 in an engine without terms. */
     long term();
 
-    /** Returns the member that got this member's vote in that term, or 0 for none. */
+    /**
+     * Returns the member that got this member's vote in that term, or 0 for none, as in an engine without elections.
+     */
     long vote();
 
     /**

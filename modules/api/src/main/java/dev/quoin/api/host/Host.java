@@ -40,6 +40,11 @@ public interface Host {
     /** Returns the maker of the figures that an operator watches. */
     Meters meters();
 
+    /** Returns the values for tricks for speed. A simulation may draw others for each process. */
+    default Knobs knobs() {
+        return KnobSettings.ofProcess();
+    }
+
     /**
      * Ends the process, because a part cannot go on without risking data, for example after a failed fsync. Does not
      * return.

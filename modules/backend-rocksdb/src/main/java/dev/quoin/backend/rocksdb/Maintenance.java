@@ -28,11 +28,11 @@ final class Maintenance {
     private @Nullable CompactRangeOptions running;
     private boolean stopped;
 
-    Maintenance(RocksdbStore store, Tuning tuning) {
+    Maintenance(RocksdbStore store, NativeOptions options) {
         this.store = store;
-        this.cache = tuning.cache;
-        this.filterBytes = tuning.memtableFilterBytes;
-        this.room = tuning.room;
+        this.cache = options.cache;
+        this.filterBytes = options.memtableFilterBytes;
+        this.room = options.room;
     }
 
     /** About how many bytes a flush would write: what was deleted before it was flushed needs no room. */

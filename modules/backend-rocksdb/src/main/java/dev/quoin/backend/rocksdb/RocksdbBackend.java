@@ -22,15 +22,15 @@ final class RocksdbBackend implements StorageBackend {
     private final FlushOptions flushOptions;
     private final Object syncing = new Object();
 
-    RocksdbBackend(RocksdbStore store, Tuning tuning, DurableMark mark, long index, NativeObjects natives) {
+    RocksdbBackend(RocksdbStore store, NativeOptions options, DurableMark mark, long index, NativeObjects natives) {
         this.store = store;
         this.mark = mark;
         this.natives = natives;
         this.life = new StoreLife(store.directory().toString(), index);
         this.snapshots = new Snapshots(store.db(), life.gate());
-        this.room = tuning.room;
+        this.room = options.room;
         this.commits = new CommitPath(store, life, snapshots, room, this::flush, natives);
-        this.maintenance = new Maintenance(store, tuning);
+        this.maintenance = new Maintenance(store, options);
         flushOptions = natives.add(new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true));
     }
 

@@ -2,6 +2,7 @@ package dev.quoin.backend.rocksdb;
 
 import dev.quoin.api.config.ConfigSpec;
 import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.host.KnobSettings;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageBackendProvider;
@@ -51,6 +52,7 @@ public final class RocksdbBackendProvider implements StorageBackendProvider {
     public StorageBackend open(ConfigValues config, StorageBackendContext context) {
         RocksdbConfig read = RocksdbConfig.from(config);
         String version = NativeLibrary.load(read.nativeLibraryDir());
-        return StoreOpening.open(read, context, version.equals(scannedVersion));
+        Tuning tuning = Tuning.of(KnobSettings.ofProcess());
+        return StoreOpening.open(read, context, tuning.directScan() && version.equals(scannedVersion));
     }
 }

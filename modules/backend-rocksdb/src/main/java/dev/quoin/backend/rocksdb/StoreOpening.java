@@ -51,29 +51,29 @@ final class StoreOpening {
         boolean present = isPresent(directory);
         DurableMark mark = natives.add(DurableMark.open(directory, present));
         RocksdbConfig onDisk = config.on(directory);
-        Tuning tuning = new Tuning(onDisk, directory, natives);
+        NativeOptions options = new NativeOptions(onDisk, directory, natives);
         List<String> families = present ? stored(directory) : new ArrayList<>(List.of("default"));
         for (Table table : tables) {
             if (!families.contains(Families.nameOf(table))) {
                 families.add(Families.nameOf(table));
             }
         }
-        tuning.database.setCreateMissingColumnFamilies(true);
+        options.database.setCreateMissingColumnFamilies(true);
         Set<String> seldomRead =
                 tables.stream().filter(Table::seldomRead).map(Families::nameOf).collect(Collectors.toSet());
         List<ColumnFamilyDescriptor> descriptors = families.stream()
                 .map(name -> new ColumnFamilyDescriptor(
                         name.getBytes(StandardCharsets.UTF_8),
-                        seldomRead.contains(name) ? tuning.seldomRead : tuning.tables))
+                        seldomRead.contains(name) ? options.seldomRead : options.tables))
                 .toList();
         List<ColumnFamilyHandle> handles = new ArrayList<>();
-        RocksDB db = natives.add(RocksDB.open(tuning.database, directory.toString(), descriptors, handles));
+        RocksDB db = natives.add(RocksDB.open(options.database, directory.toString(), descriptors, handles));
         handles.forEach(natives::add);
         if (onDisk.memtableSize() < config.memtableSize()) {
             growMemtables(db, handles, config.memtableSize());
         }
         RocksdbStore store = new RocksdbStore(db, Families.of(families, handles, tables), directory, scansDirectly);
-        return new RocksdbBackend(store, tuning, mark, applied(store, mark), natives);
+        return new RocksdbBackend(store, options, mark, applied(store, mark), natives);
     }
 
     /**

@@ -73,7 +73,7 @@ final class Services {
         this.log = log;
         Host host = environment.host();
         readers = parts.add(new Readers(host, config.options().requests().readerThreads()));
-        state = new LocalState(storage.store, storage.headers);
+        state = new LocalState(storage.store, storage.headers, storage.tuning);
         authorizer = new Authorizer(storage.auth.authentication, state.views(), log.reads);
         writes = new WritePath(log.quota, authorizer, log.proposer);
         leaderStreams = new LeaderStreams(

@@ -12,6 +12,7 @@ import dev.quoin.core.lease.Lessor;
 import dev.quoin.core.snapshot.ReplaceableBackend;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.core.tuning.Tuning;
 import dev.quoin.core.upkeep.Compactor;
 import dev.quoin.core.watch.WatchHub;
 import dev.quoin.core.watch.WatchLimits;
@@ -19,6 +20,7 @@ import dev.quoin.core.watch.WatchRules;
 
 /** The first step: the member's data, and the parts that need nothing else. */
 final class StorageParts {
+    final Tuning tuning;
     final ReplaceableBackend backend;
     final Store store;
     final KvCounts counts = new KvCounts();
@@ -35,8 +37,9 @@ final class StorageParts {
         Host host = environment.host();
         MemberInfo member = config.member();
         FeatureOptions options = config.options();
+        tuning = Tuning.of(host.knobs());
         backend = parts.add(new ReplaceableBackend(host, environment.home()));
-        store = Store.open(backend);
+        store = Store.open(backend, tuning);
         headers = new ResponseHeaders(member.identity().clusterId(), member.id());
         try (StoreView view = store.openView()) {
             rules = new StateRules(view.backend());
@@ -44,7 +47,7 @@ final class StorageParts {
         auth = new AuthParts(options.auth(), options.requests().timeout(), host, backend, store, rules, parts);
         hashes = parts.add(new HashKeeper(host, store, hashCache::keep));
         lessor = parts.add(new Lessor(host, store, options.cluster().electionTimeout()));
-        compactor = parts.add(new Compactor(host, store));
+        compactor = parts.add(new Compactor(host, store, tuning.compactionRest()));
         WatchLimits limits = WatchLimits.of(
                         options.requests().maxBytes(), options.watch().heapBytes())
                 .withProgressInterval(options.watch().progressInterval());

@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LoopViews {
     private final Store store;
+    private final boolean shared;
     private final ThreadLocal<Slot> slots = ThreadLocal.withInitial(Slot::new);
 
-    /** For a store. */
-    public LoopViews(Store store) {
+    /** @param shared false gives each read a view of its own */
+    public LoopViews(Store store, boolean shared) {
         this.store = store;
+        this.shared = shared;
     }
 
     /**
@@ -24,7 +26,11 @@ public final class LoopViews {
      * @param loop the event loop that the caller runs on
      */
     public StoreView current(Executor loop) {
-        return slots.get().current(store, loop);
+        Slot slot = slots.get();
+        if (!shared) {
+            slot.release();
+        }
+        return slot.current(store, loop);
     }
 
     /** Takes the view last lent away from the loop: the caller may use it on another thread, and closes it. */

@@ -10,6 +10,7 @@ import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.kv.RangeRead;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -20,16 +21,14 @@ import java.util.List;
  * memory is short is only measured from there on, and read a second time while the client takes it.
  */
 public final class RangeServer {
-    /** What an event loop does for one read at most. */
-    private static final int LOOP_KEYS = 256;
-
+    /** An event loop reads so much for one range at most. */
     private static final long LOOP_BYTES = 256 << 10;
+
     private static final int SLICE_KEYS = 4096;
     private static final long SLICE_BYTES = 4 << 20;
-    /** A range that is longer than this would push out of the backend's cache what others ask for. */
-    private static final long SWEEP_BYTES = 16 << 20;
 
     private final LoopViews views;
+    private final Tuning tuning;
     private final Readers readers;
     private final ResponseHeaders headers;
     private final KvCounts counts;
@@ -41,6 +40,7 @@ public final class RangeServer {
     public RangeServer(
             LocalState state, Readers readers, KvCounts counts, ReadRules rules, RangeTimes times, HeapBudget heap) {
         this.views = state.views();
+        this.tuning = state.tuning();
         this.headers = state.headers();
         this.readers = readers;
         this.counts = counts;
@@ -68,7 +68,7 @@ public final class RangeServer {
         StoreView view = views.current(call.loop());
         rules.requireRead(call, query.range());
         RangeRead read = new RangeRead(view, query, headers.encode(view.revision()), call::allocate, heap);
-        if (read.step(LOOP_KEYS, LOOP_BYTES, false)) {
+        if (tuning.loopKeys() > 0 && read.step(tuning.loopKeys(), LOOP_BYTES, false)) {
             finish(call, query, read, begun);
             return;
         }
@@ -119,7 +119,7 @@ public final class RangeServer {
                 while (!call.isCancelled()) {
                     if (!call.isReady()) {
                         read.measureRest();
-                    } else if (read.size() > SWEEP_BYTES) {
+                    } else if (tuning.sweepBytes() > 0 && read.size() > tuning.sweepBytes()) {
                         read.sweepRest();
                     }
                     if (read.step(SLICE_KEYS, SLICE_BYTES, true)) {

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
  * backend costs more than all else that the store does for a put. Used by the thread that writes.
  */
 final class KnownBlocks {
-    /** Enough for some ten million keys, in about a mebibyte. */
-    private static final int MOST = 8192;
 
     private final TreeMap<byte[], Block> blocks = new TreeMap<>(Arrays::compareUnsigned);
     private final int most;
@@ -36,10 +34,6 @@ final class KnownBlocks {
         }
     }
 
-    KnownBlocks() {
-        this(MOST);
-    }
-
     /** @param most how many are known at most */
     KnownBlocks(int most) {
         this.most = most;
@@ -56,7 +50,9 @@ final class KnownBlocks {
         if (blocks.size() >= most) {
             blocks.clear();
         }
-        blocks.put(block.start, block);
+        if (most > 0) {
+            blocks.put(block.start, block);
+        }
     }
 
     /** An empty block is gone: its keys belong to the one before. */

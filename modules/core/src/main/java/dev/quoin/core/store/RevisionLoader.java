@@ -2,6 +2,7 @@ package dev.quoin.core.store;
 
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.core.tuning.Tuning;
 import dev.quoin.core.wire.WireException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ public final class RevisionLoader implements AutoCloseable {
     private long size;
     private final KvRecord after = new KvRecord();
     private WriteTxn txn;
-    private final KnownBlocks blocks = new KnownBlocks();
+    private final KnownBlocks blocks = new KnownBlocks(Tuning.USUAL.knownBlocks());
     private BlockCounts counts;
     private KeyRows keys;
     private int batchBytes;

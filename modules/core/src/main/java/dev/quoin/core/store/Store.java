@@ -5,6 +5,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.answer.RequestException;
+import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,7 +30,7 @@ public final class Store {
 
     private final StorageBackend backend;
     private final ReentrantLock writer = new ReentrantLock();
-    private final KnownBlocks blocks = new KnownBlocks();
+    private final KnownBlocks blocks;
     private final StoreSize size = new StoreSize();
 
     /**
@@ -42,8 +43,9 @@ public final class Store {
     private volatile long compacted;
     private volatile long compactedDone;
 
-    private Store(StorageBackend backend) {
+    private Store(StorageBackend backend, Tuning tuning) {
         this.backend = backend;
+        this.blocks = new KnownBlocks(tuning.knownBlocks());
     }
 
     /**
@@ -52,7 +54,12 @@ public final class Store {
      * @throws StorageException when the tables have a format that this code does not know
      */
     public static Store open(StorageBackend backend) {
-        Store store = new Store(backend);
+        return open(backend, Tuning.USUAL);
+    }
+
+    /** Opens it with the tuning of a member. */
+    public static Store open(StorageBackend backend, Tuning tuning) {
+        Store store = new Store(backend, tuning);
         store.load();
         store.markFormat();
         return store;

@@ -19,12 +19,6 @@ public final class Compactor implements AutoCloseable {
     /** A step holds up writes for well under a millisecond. */
     private static final int ROWS_A_STEP = 100;
 
-    /**
-     * While others write, it rests so many times as long as a step took, so that they find the store, and a core, free
-     * most of the time.
-     */
-    private static final int REST = 6;
-
     /** Others write while their last commit is not longer ago than this, in nanoseconds. */
     private static final long BUSY = 100_000_000L;
 
@@ -33,6 +27,7 @@ public final class Compactor implements AutoCloseable {
     private final Meters.Histogram totals;
     private final Meters.Gauge last;
     private final Store store;
+    private final int restFactor;
     private volatile Compaction compaction;
     private final Agent agent;
     private final List<Waiting> waiting = new ArrayList<>();
@@ -41,10 +36,12 @@ public final class Compactor implements AutoCloseable {
     private volatile long lastCommit;
     private volatile boolean closing;
 
-    public Compactor(Host host, Store store) {
+    /** @param restFactor while others write, it rests so many times as long as a step took */
+    public Compactor(Host host, Store store, int restFactor) {
         this.clock = host.clock();
         this.lastCommit = clock.nanoTime() - BUSY;
         this.store = store;
+        this.restFactor = restFactor;
         this.compaction = new Compaction(store, ROWS_A_STEP, clock);
         Meters meters = host.meters();
         pauses = meters.histogram(
@@ -122,7 +119,7 @@ public final class Compactor implements AutoCloseable {
     }
 
     private long rest() {
-        return clock.nanoTime() - lastCommit < BUSY ? REST * compaction.stepNanos() : 0;
+        return clock.nanoTime() - lastCommit < BUSY ? restFactor * compaction.stepNanos() : 0;
     }
 
     private void tell() {

@@ -14,6 +14,7 @@ import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.Tables;
+import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
@@ -35,7 +36,7 @@ class LongReadsTest {
     private final Readers readers = new Readers(host, 1);
     private final Store store = storeWithKeys();
     private final RangeServer server = new RangeServer(
-            new LocalState(store, new ResponseHeaders(11, 22)),
+            new LocalState(store, new ResponseHeaders(11, 22), Tuning.USUAL),
             readers,
             new KvCounts(),
             (call, range) -> {},

@@ -15,6 +15,7 @@ import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.Tables;
+import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeRequest.SortOrder;
@@ -41,7 +42,7 @@ class MeasuredRangeTest {
     private final Store store = store();
     private final List<Runnable> afterwards = new ArrayList<>();
     private final RangeServer server = new RangeServer(
-            new LocalState(store, new ResponseHeaders(11, 22)),
+            new LocalState(store, new ResponseHeaders(11, 22), Tuning.USUAL),
             new Readers(host, 2),
             new KvCounts(),
             (call, range) -> {},

@@ -1,5 +1,6 @@
 package dev.quoin.net.loop;
 
+import dev.quoin.api.host.KnobSettings;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.concurrent.Executor;
@@ -23,7 +24,6 @@ public final class LoopQueue implements Executor {
     private static final int BATCH = 1024;
 
     private static final int MAX_REST_MILLIS = 10;
-    private static final int REFUSAL_REST_MILLIS = 25;
 
     private static final Logger LOG = LoggerFactory.getLogger(LoopQueue.class);
 
@@ -46,10 +46,17 @@ public final class LoopQueue implements Executor {
     LoopQueue(EventLoop eventLoop, int loopsPerProcessor) {
         this.eventLoop = eventLoop;
         deadlines = new DeadlineWheel(eventLoop);
-        newcomers = new Turns(eventLoop, 8 * loopsPerProcessor - 1, 0, MAX_REST_MILLIS);
-        bulk = new Turns(eventLoop, 8 * loopsPerProcessor - 1, 0, MAX_REST_MILLIS);
-        misuse = new Turns(eventLoop, 20 * loopsPerProcessor - 1, 1, MAX_REST_MILLIS);
-        refusals = new Turns(eventLoop, 0, REFUSAL_REST_MILLIS, REFUSAL_REST_MILLIS);
+        Tuning tuning = Tuning.of(KnobSettings.ofProcess());
+        newcomers = share(tuning.newcomerShare(), loopsPerProcessor, 0);
+        bulk = share(tuning.bulkShare(), loopsPerProcessor, 0);
+        misuse = share(tuning.misuseShare(), loopsPerProcessor, 1);
+        refusals = new Turns(eventLoop, 0, tuning.refusalRestMillis(), tuning.refusalRestMillis());
+    }
+
+    private Turns share(int parts, int loopsPerProcessor, int minRestMillis) {
+        return parts == 0
+                ? new Turns(eventLoop, 0, 0, 0)
+                : new Turns(eventLoop, parts * loopsPerProcessor - 1, minRestMillis, MAX_REST_MILLIS);
     }
 
     /** The deadlines of the calls on this loop; on the loop only. */

@@ -39,7 +39,7 @@ final class ThreadAgent implements Agent {
         this.host = host;
         this.name = name;
         this.capacity = capacity;
-        this.yielding = new YieldStrategy(host.clock());
+        this.yielding = new YieldStrategy(host.clock(), Tuning.of(host.knobs()));
         // The queue rounds its capacity up to a power of two, and wants two at least.
         this.inbox = new MpscArrayQueue<>(Math.max(2, capacity));
         this.afterBatch = afterBatch;

@@ -1,7 +1,9 @@
 package dev.quoin.distribution.node;
 
+import dev.quoin.api.host.KnobSettings;
 import dev.quoin.core.node.Node;
 import dev.quoin.distribution.host.ThreadHost;
+import dev.quoin.distribution.host.Tuning;
 import dev.quoin.distribution.log.Logging;
 import dev.quoin.net.loop.EventLoops;
 import java.util.Locale;
@@ -36,6 +38,9 @@ public enum LibraryPreload {
 
     /** Begins with all of them; called once, and first of all. */
     public static void begin() {
+        if (!Tuning.of(KnobSettings.ofProcess()).preloadLibraries()) {
+            return;
+        }
         // SLF4J would keep what is logged on one thread while another still looks for the provider.
         LoggerFactory.getILoggerFactory();
         for (LibraryPreload part : values()) {

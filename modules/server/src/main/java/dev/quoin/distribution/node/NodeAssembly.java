@@ -8,6 +8,7 @@ import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.host.KnobSettings;
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.log.SharedLogContext;
 import dev.quoin.api.log.SharedLogProvider;
@@ -44,6 +45,7 @@ import dev.quoin.distribution.debug.DebugPages;
 import dev.quoin.distribution.host.FileDisk;
 import dev.quoin.distribution.host.MemoryTrimmer;
 import dev.quoin.distribution.host.ThreadHost;
+import dev.quoin.distribution.host.Tuning;
 import dev.quoin.distribution.metrics.MetricsPage;
 import dev.quoin.distribution.metrics.ProcessFigures;
 import dev.quoin.distribution.metrics.PrometheusMeters;
@@ -104,6 +106,7 @@ final class NodeAssembly implements AutoCloseable {
         seen = around.host(host);
         host.blame(providers.catalog()::misfit);
         ProcessFigures.show(host.meters());
+        Tuning tuning = Tuning.of(host.knobs());
         try {
             audit = audit();
             tracing = tracing();
@@ -112,7 +115,7 @@ final class NodeAssembly implements AutoCloseable {
             LibraryPreload.BASICS.await();
             MemberHome home = opened.add(memberHome());
             memberId = home.plan().identity().memberId();
-            StorePreopening store = opened.add(new StorePreopening(store(home)));
+            StorePreopening store = opened.add(new StorePreopening(store(home), tuning));
             PeerTransport peers = opened.add(peers(home.plan().identity()));
             node = opened.add(node(home, store, peers));
             pages = pages();
@@ -124,7 +127,10 @@ final class NodeAssembly implements AutoCloseable {
             clients.shareWith(peers, node.peerPages());
             transports = clients.open(opened);
             if (around instanceof OwnProcess) {
-                opened.add(MemoryTrimmer.watch(host));
+                KnobSettings.ofProcess().requireAllAsked();
+                if (tuning.trimMemory()) {
+                    opened.add(MemoryTrimmer.watch(host));
+                }
             }
         } catch (RuntimeException | Error e) {
             opened.close();

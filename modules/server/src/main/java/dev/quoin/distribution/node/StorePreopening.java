@@ -2,6 +2,7 @@ package dev.quoin.distribution.node;
 
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.snapshot.BackendHome;
+import dev.quoin.distribution.host.Tuning;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,14 @@ final class StorePreopening implements BackendHome, AutoCloseable {
     private final CompletableFuture<StorageBackend> opened = new CompletableFuture<>();
     private boolean taken;
 
-    /** Begins at once. */
-    StorePreopening(BackendHome home) {
+    /** Begins at once; with the trick switched off, on the thread of the caller. */
+    StorePreopening(BackendHome home, Tuning tuning) {
         this.home = home;
-        Thread.ofPlatform().name("store-opening").start(this::begin);
+        if (tuning.preopenStore()) {
+            Thread.ofPlatform().name("store-opening").start(this::begin);
+        } else {
+            begin();
+        }
     }
 
     private void begin() {

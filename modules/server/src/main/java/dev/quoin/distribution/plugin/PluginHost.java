@@ -4,6 +4,7 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.host.Knobs;
 import dev.quoin.api.host.Meters;
 import java.util.random.RandomGenerator;
 
@@ -40,6 +41,11 @@ record PluginHost(Host host, ClassLoader loader) implements Host {
     @Override
     public Meters meters() {
         return host.meters();
+    }
+
+    @Override
+    public Knobs knobs() {
+        return host.knobs();
     }
 
     @Override

@@ -24,12 +24,13 @@ public final class Chaos {
     private int commands;
     private int reads;
 
-    /** Begins chaos in a cluster whose members run. */
+    /** Begins chaos in a cluster whose members run. Those that start again get random values for their knobs. */
     public Chaos(SimCluster cluster) {
         this.cluster = cluster;
         this.simulation = cluster.simulation();
         this.random = simulation.random("chaos");
         cluster.members().forEach(this::watch);
+        cluster.members().forEach(member -> member.host().drawKnobs());
         cluster.members().forEach(member -> member.host().disk().setMaxSyncNanos(4_000_000));
     }
 

@@ -3,6 +3,7 @@ package dev.quoin.testkit.host;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.host.Knobs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -26,6 +27,7 @@ public final class SimHost implements Host {
     private long wallSkewMillis;
     private int process;
     private boolean paused;
+    private boolean drawsKnobs;
     private boolean fatalExpected;
     private @Nullable String fatalReason;
 
@@ -86,6 +88,25 @@ public final class SimHost implements Host {
     public RandomGenerator random(String purpose) {
         // A process that starts again must not draw the same identifiers again.
         return new SplittableRandom(Simulation.mix(seed + process, purpose.hashCode()));
+    }
+
+    /** Gives parts that are opened from here on random values for their knobs, and other values in each process. */
+    public void drawKnobs() {
+        drawsKnobs = true;
+    }
+
+    @Override
+    public Knobs knobs() {
+        return (knob, usual) -> drawsKnobs ? draw(random("knob " + knob), usual) : usual;
+    }
+
+    /** Each order of magnitude is as likely as the others, because only small limits are reached in a simulation. */
+    private static int draw(RandomGenerator random, int usual) {
+        return switch (random.nextInt(4)) {
+            case 0 -> 0;
+            case 1 -> (int) StrictMath.pow(4.0 * usual + 1, random.nextDouble());
+            default -> usual;
+        };
     }
 
     /** All runs in one thread. */

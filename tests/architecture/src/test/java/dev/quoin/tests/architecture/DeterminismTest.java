@@ -41,6 +41,7 @@ class DeterminismTest {
             "java.util.concurrent.CompletableFuture.completeOnTimeout");
 
     private static final Set<String> SOURCES = Set.of(
+            "dev.quoin.api.host.KnobSettings",
             "java.io.File",
             "java.io.FileInputStream",
             "java.io.FileOutputStream",

@@ -57,6 +57,23 @@ class BadInputIT {
     }
 
     @Test
+    void knobs() throws Exception {
+        ProcessBuilder node = Tree.built()
+                .command(
+                        "--listen-peer-urls=http://127.0.0.1:0",
+                        "--listen-client-urls=http://127.0.0.1:0",
+                        "--advertise-client-urls=http://127.0.0.1:2379");
+        node.environment().put("QUOIN_JAVA_OPTS", "-Dquoin.tuning=server.yeild-micros=off");
+        Outcome outcome = Outcome.of(node.directory(folder.toFile()));
+        assertThat(outcome.exitCode()).isEqualTo(FAILED);
+        assertThat(outcome.messages())
+                .singleElement()
+                .asString()
+                .startsWith("quoin: unknown knob \"server.yeild-micros\"")
+                .contains("server.yield-micros", "core.", "grpc.", "net.", "raft.", "rocksdb.");
+    }
+
+    @Test
     void plugins() throws Exception {
         fails(FAILED, "unknown backend \"nosuch\" for --backend: found lmdb, mapdb, rocksdb", "--backend=nosuch");
         fails(FAILED, "unknown consensus \"nosuch\" for --consensus: found raft, shared-log", "--consensus=nosuch");

@@ -21,6 +21,7 @@ import dev.quoin.consensus.raft.wal.LogOptions;
  * @param maxApplyGap entries committed and not yet applied beyond which proposals are refused
  * @param maxProposals that may wait for the raft thread
  * @param maxUncommittedBytes of a leader's proposals that are not applied yet, beyond which it refuses more
+ * @param writeWindowBytes of writes in flight while somebody reads; 0 for no limit
  * @param log sizes of the log
  */
 record RaftOptions(
@@ -33,6 +34,7 @@ record RaftOptions(
         long maxApplyGap,
         int maxProposals,
         long maxUncommittedBytes,
+        int writeWindowBytes,
         LogOptions log) {
     private static final long MAX_ELECTION_MILLIS = 50_000;
     private static final long LEAST_HEARTBEATS_PER_ELECTION = 5;
@@ -95,6 +97,13 @@ record RaftOptions(
                                 + " refused.",
                         ConfigRange.atLeast("1MiB"))
                 .key(
+                        "write-window-bytes",
+                        ConfigType.BYTES,
+                        // enough to keep disks and members busy; more only waits in another place
+                        "64KiB",
+                        "Bytes of writes that a leader has in flight while clients read; 0 for no limit.",
+                        ConfigRange.between("0", "1GiB"))
+                .key(
                         "segment-bytes",
                         ConfigType.BYTES,
                         "64MiB",
@@ -130,6 +139,7 @@ record RaftOptions(
                 values.number("max-apply-gap"),
                 (int) values.number("max-proposals"),
                 values.number("max-uncommitted-bytes"),
+                (int) values.number("write-window-bytes"),
                 new LogOptions(
                         values.number("segment-bytes"),
                         LogOptions.DEFAULT.growthBytes(),

@@ -46,13 +46,11 @@ final class RaftThreads {
     private static final long READ_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long SNAPSHOT_KEEP_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** So much later a follower may learn of a commit for which nobody there waits. */
-    private static final long COMMIT_KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
-
     /** Time for the disk; two elections are added to it. */
     private static final long REQUEST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final RaftOptions options;
+    private final Tuning tuning;
     private final ConsensusContext context;
     private final Host host;
     private final LogStore log;
@@ -92,6 +90,7 @@ final class RaftThreads {
         this.options = options;
         this.context = context;
         this.host = context.host();
+        this.tuning = Tuning.of(host.knobs(), options);
         this.log = log;
         this.published = published;
         this.ownId = context.identity().memberId();
@@ -204,6 +203,7 @@ final class RaftThreads {
                 new RaftDriver.Waiting(
                         new Admission(
                                 options.maxUncommittedBytes(),
+                                tuning.writeWindowBytes(),
                                 stages,
                                 host.clock().nanoTime()),
                         new ReadBarriers(random.nextLong(), READ_RETRY_NANOS, requestNanos()),
@@ -242,7 +242,7 @@ final class RaftThreads {
                 .maxInflightMessages(MAX_INFLIGHT_MESSAGES)
                 .maxInflightBytes(MAX_INFLIGHT_BYTES)
                 .stepDownOnRemoval(true)
-                .sparesMessages(true)
+                .sparesMessages(tuning.spareMessages())
                 .randomInt(random::nextInt)
                 .tracer(new LogTracer())
                 .build();
@@ -251,7 +251,7 @@ final class RaftThreads {
     private void tick() {
         heartbeats.tick(!rests && published.status().leader());
         // Without heartbeats a tick only ends what waits for a time limit, and that is seconds.
-        rests = published.leadsNobody();
+        rests = tuning.restAlone() && published.leadsNobody();
         raft.schedule(rests ? electionNanos() : tickNanos(), this::tick);
         withDriver(RaftDriver::tick, () -> {});
     }
@@ -285,7 +285,7 @@ final class RaftThreads {
         RaftDriver running = driver;
         if (running != null) {
             running.round();
-            reportsAwaited = running.waitsForReports();
+            reportsAwaited = !tuning.lazyReports() || running.waitsForReports();
             remindOfCommit(running.keepsCommit());
         }
     }
@@ -294,7 +294,7 @@ final class RaftThreads {
     private void remindOfCommit(boolean needed) {
         Agent.Timer pending = commitReminder;
         if (needed && pending == null) {
-            commitReminder = raft.schedule(COMMIT_KEPT_NANOS, () -> {
+            commitReminder = raft.schedule(1000L * tuning.commitDelayMicros(), () -> {
                 commitReminder = null;
                 withDriver(RaftDriver::tellCommit, () -> {});
             });

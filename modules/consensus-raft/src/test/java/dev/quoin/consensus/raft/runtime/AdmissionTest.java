@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** While somebody reads, most writes wait before the log, where no read waits for them. */
 class AdmissionTest {
@@ -20,7 +22,7 @@ class AdmissionTest {
     /** The last one takes more than is left of 64 KiB. */
     private static final int UNDER_WAY = 7;
 
-    private final SimCluster cluster = new SimCluster(1, new RaftProvider(), Map.of(), 3);
+    private SimCluster cluster = new SimCluster(1, new RaftProvider(), Map.of(), 3);
 
     @BeforeEach
     void start() {
@@ -39,6 +41,18 @@ class AdmissionTest {
         cluster.network().heal();
         cluster.awaitAgreement();
         assertThat(SimCluster.commandsOf(leader)).isEqualTo(written);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,100", "1,1", "256KiB,26"})
+    void anOperatorChoosesTheWindow(String window, long expected) {
+        cluster = new SimCluster(1, new RaftProvider(), Map.of("write-window-bytes", window), 3);
+        cluster.startAll();
+        SimMember leader = cluster.awaitLeader();
+        cluster.network().isolate(leader.id(), List.of(1L, 2L, 3L));
+        leader.node().readIndex(new Answer<>());
+        write(leader);
+        assertThat(underWay(leader)).isEqualTo(expected);
     }
 
     @Test

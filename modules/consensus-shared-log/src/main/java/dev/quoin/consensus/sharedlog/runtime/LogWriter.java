@@ -18,6 +18,7 @@ final class LogWriter implements Appends.Sender {
     private final SharedLog log;
     private final EngineOptions options;
     private final EngineThread engine;
+    private final Tuning tuning;
     private final Outage outage = new Outage("append to");
     private final Meters.Histogram durations;
     private long known;
@@ -29,6 +30,7 @@ final class LogWriter implements Appends.Sender {
         this.log = log;
         this.options = options;
         this.engine = engine;
+        this.tuning = Tuning.of(host.knobs());
         durations = host.meters()
                 .histogram(
                         "quoin_shared_log_append_duration_seconds",
@@ -52,7 +54,7 @@ final class LogWriter implements Appends.Sender {
                     outage.over(now);
                     pause = 0;
                     engine.landed(append, position);
-                    if (records.size() == 1) {
+                    if (tuning.ownRecords() && records.size() == 1) {
                         // Between several, the log may have put those of other members.
                         engine.feeder.appended(new LogBatch(position, records));
                     }

@@ -1,5 +1,6 @@
 package dev.quoin.transport.grpc.client;
 
+import dev.quoin.api.host.KnobSettings;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.net.loop.EventLoops;
 import dev.quoin.net.protocol.CarriesHttp;
@@ -28,9 +29,10 @@ public final class GrpcProtocol implements CarriesHttp {
 
     /** Serves the methods that the context offers. */
     public GrpcProtocol(ClientTransportContext context, ClientTransportSettings config) {
-        pieces = new LargePieces(config.maxAnswerBytes());
-        service =
-                new CallService(new MethodTable(context.handler()), context.authenticator(), context.limits(), pieces);
+        Tuning tuning = Tuning.of(KnobSettings.ofProcess());
+        pieces = new LargePieces(config.maxAnswerBytes(), tuning);
+        service = new CallService(
+                new MethodTable(context.handler()), context.authenticator(), context.limits(), pieces, tuning);
         options = config.http2(context.limits());
         memory = new HeldMemory(config.maxHeldBytes());
     }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Memory for large answers, in pieces of one size that are kept for the next large answer: an allocator frees what a
- * list of 50 MB leaves behind, and memory that is mapped and zeroed anew costs a fifth of the list. What stays unused
- * is given back by {@link #trim}, half of it at a time.
+ * list of 50 MB leaves behind, and memory that is mapped and zeroed anew costs time. What stays unused is given back by
+ * {@link #trim}, half of it at a time.
  *
  * <p>What is lent has a bound, at which answers are refused; from half of it on, they are to be sent as clients take
  * them.
@@ -28,10 +28,10 @@ final class LargePieces implements AutoCloseable {
     /** Smaller ones are left to the allocator. */
     private static final int SMALLEST = 128 << 10;
 
-    private static final int KEPT = 256;
-
     /** How many pieces answers may take. */
     private final int most;
+
+    private final int mostKept;
 
     private final AtomicInteger lent = new AtomicInteger();
 
@@ -39,7 +39,7 @@ final class LargePieces implements AutoCloseable {
      * The last that came back first, because processors still have it in their caches. Guarded by itself: a list of 50
      * MB takes 200.
      */
-    private final ArrayDeque<Piece> free = new ArrayDeque<>(KEPT);
+    private final ArrayDeque<Piece> free = new ArrayDeque<>();
     /** The fewest free pieces since the last trim: so many were not needed. */
     private int unused;
 
@@ -57,8 +57,9 @@ final class LargePieces implements AutoCloseable {
     }
 
     /** @param mostBytes what large answers may take together */
-    LargePieces(long mostBytes) {
+    LargePieces(long mostBytes, Tuning tuning) {
         most = (int) Math.clamp(mostBytes / SIZE, 2, Integer.MAX_VALUE);
+        mostKept = Math.min(tuning.keptPieces(), most / 2);
     }
 
     /** Whether so much is lent that further answers should not be put together in memory. */
@@ -92,7 +93,7 @@ final class LargePieces implements AutoCloseable {
     private void takeBack(Piece piece) {
         lent.decrementAndGet();
         synchronized (free) {
-            if (!closed && free.size() < Math.min(KEPT, most / 2)) {
+            if (!closed && free.size() < mostKept) {
                 free.addFirst(piece);
                 return;
             }

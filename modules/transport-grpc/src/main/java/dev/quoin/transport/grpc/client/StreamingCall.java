@@ -152,7 +152,7 @@ final class StreamingCall extends GrpcCall {
         backlog.add(MessageMemory.PREFIX + size);
         if (queue().isCurrent()) {
             sendOnLoop(message);
-        } else if (message instanceof ByteBuffer plain && size <= MessageMemory.SMALL) {
+        } else if (message instanceof ByteBuffer plain && size <= MessageMemory.SMALL && tuning().gatherMessages()) {
             sendSmall(plain);
         } else {
             // Later messages must not overtake this one.

@@ -16,7 +16,7 @@ final class LargePiecesTest {
     private static final int LARGE = 200 << 10;
 
     private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
-    private final LargePieces pieces = new LargePieces(64 << 20);
+    private final LargePieces pieces = new LargePieces(64 << 20, Tuning.of((name, usual) -> usual));
 
     @Test
     void isUsedAgain() {
@@ -76,7 +76,7 @@ final class LargePiecesTest {
 
     @Test
     void theBoundIsTold() {
-        LargePieces few = new LargePieces(4L * LargePieces.SIZE);
+        LargePieces few = new LargePieces(4L * LargePieces.SIZE, Tuning.of((name, usual) -> usual));
         List<ByteBuf> lent = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             assertThat(few.areShort()).as("with %d of 4", i).isEqualTo(i > 2);

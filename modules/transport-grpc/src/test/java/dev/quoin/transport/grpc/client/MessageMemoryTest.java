@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Memory for messages: found again when sent, in whatever order, and taken back when not. */
 final class MessageMemoryTest {
     private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
-    private final LargePieces pieces = new LargePieces(64 << 20);
+    private final LargePieces pieces = new LargePieces(64 << 20, Tuning.of((name, usual) -> usual));
     private final MessageMemory memory = new MessageMemory();
 
     @Test

@@ -12,23 +12,24 @@ import java.util.concurrent.TimeUnit;
  * and not each member's own, because members do not know who reads on the others. Lives on the raft thread.
  */
 public final class Admission {
-    /** Enough to keep disks and members busy; more only waits in another place. */
-    private static final long WINDOW_BYTES = 64 << 10;
 
     private static final long READS_REMEMBERED = TimeUnit.SECONDS.toNanos(1);
 
     private final ProposalQueue own = new ProposalQueue();
     private final ForwardedProposals forwarded = new ForwardedProposals();
     private final long maxUncommittedBytes;
+    private final long windowBytes;
     private final WriteStages stages;
     private long limitedUntil;
     private boolean ownFirst;
 
     /**
      * @param maxUncommittedBytes for waiting proposals and the log together; beyond it, the log takes or refuses all
+     * @param windowBytes the in-flight limit; 0 for none
      */
-    public Admission(long maxUncommittedBytes, WriteStages stages, long now) {
+    public Admission(long maxUncommittedBytes, long windowBytes, WriteStages stages, long now) {
         this.maxUncommittedBytes = maxUncommittedBytes;
+        this.windowBytes = windowBytes;
         this.stages = stages;
         this.limitedUntil = now;
     }
@@ -77,11 +78,11 @@ public final class Admission {
     }
 
     private long room(RaftNode node, long now) {
-        if (node.role() != Role.LEADER || now - limitedUntil >= 0) {
+        if (windowBytes == 0 || node.role() != Role.LEADER || now - limitedUntil >= 0) {
             return Long.MAX_VALUE;
         }
         long underWay = node.uncommittedBytes();
         boolean tooMuchWaits = own.bytes() + forwarded.bytes() + underWay > maxUncommittedBytes;
-        return tooMuchWaits ? Long.MAX_VALUE : WINDOW_BYTES - underWay;
+        return tooMuchWaits ? Long.MAX_VALUE : windowBytes - underWay;
     }
 }

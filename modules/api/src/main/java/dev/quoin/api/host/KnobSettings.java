@@ -1,0 +1,82 @@
+package dev.quoin.api.host;
+
+import dev.quoin.api.config.ConfigException;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knobs as a text sets them: {@code NAME=off} or {@code NAME=NUMBER}, with commas between. All others have their usual
+ * values.
+ *
+ * <p>Thread: any thread may call any method.
+ */
+public final class KnobSettings implements Knobs {
+    private static final String PROPERTY = "quoin.tuning";
+    private static @Nullable KnobSettings process;
+
+    private final Map<String, Integer> values = new TreeMap<>();
+    private final Set<String> asked = new TreeSet<>();
+
+    private KnobSettings() {}
+
+    /**
+     * Returns the knobs that the system property {@code quoin.tuning} sets. A part with a {@link Host} asks the host
+     * instead.
+     *
+     * @throws ConfigException naming the setting that cannot be read
+     */
+    public static synchronized KnobSettings ofProcess() {
+        if (process == null) {
+            process = parse(System.getProperty(PROPERTY, ""));
+        }
+        return process;
+    }
+
+    /**
+     * Reads a text, which may be empty.
+     *
+     * @throws ConfigException naming the setting that cannot be read
+     */
+    public static KnobSettings parse(String text) {
+        KnobSettings knobs = new KnobSettings();
+        for (String setting : text.split(",", -1)) {
+            if (!setting.isBlank()) {
+                knobs.set(setting.strip());
+            }
+        }
+        return knobs;
+    }
+
+    private void set(String setting) {
+        int at = setting.indexOf('=');
+        String value = setting.substring(at + 1).strip();
+        if (at < 1 || !value.matches("off|[0-9]{1,9}")) {
+            throw new ConfigException("invalid value \"" + setting + "\" for -D" + PROPERTY
+                    + ": not NAME=off, or NAME=NUMBER of at most nine digits");
+        }
+        values.put(setting.substring(0, at).strip(), value.equals("off") ? 0 : Integer.parseInt(value));
+    }
+
+    @Override
+    public synchronized int number(String name, int usual) {
+        asked.add(name);
+        return values.getOrDefault(name, usual);
+    }
+
+    /**
+     * Checks that each setting has had an effect. A misspelt name would otherwise look like a trick without gain.
+     *
+     * @throws ConfigException naming a knob that no part has asked for so far
+     */
+    public synchronized void requireAllAsked() {
+        for (String name : values.keySet()) {
+            if (!asked.contains(name)) {
+                throw new ConfigException(
+                        "unknown knob \"" + name + "\" for -D" + PROPERTY + ": found " + String.join(", ", asked));
+            }
+        }
+    }
+}

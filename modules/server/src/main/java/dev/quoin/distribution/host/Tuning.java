@@ -1,0 +1,24 @@
+package dev.quoin.distribution.host;
+
+import dev.quoin.api.host.Knobs;
+
+/**
+ * The tricks for speed of this module. Zero or false switches one off; docs/benchmarks.md has the measured gains.
+ *
+ * @param yieldMicros threads yield around their sleep while a yield takes less than this. Batches grow under load; a
+ *     single client pays for the calls
+ * @param preloadLibraries libraries are loaded while the configuration is read. A start takes less time, and two
+ *     threads more
+ * @param preopenStore the store is opened while libraries are loaded. A start takes less time, and one thread more
+ * @param trimMemory a node that has become quiet returns memory to the system. It stands still for one full collection
+ */
+public record Tuning(int yieldMicros, boolean preloadLibraries, boolean preopenStore, boolean trimMemory) {
+    /** Reads the knobs. */
+    public static Tuning of(Knobs knobs) {
+        return new Tuning(
+                knobs.number("server.yield-micros", 1000),
+                knobs.isOn("server.preload-libraries"),
+                knobs.isOn("server.preopen-store"),
+                knobs.isOn("server.trim-memory"));
+    }
+}
