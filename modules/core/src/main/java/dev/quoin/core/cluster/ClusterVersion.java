@@ -18,16 +18,6 @@ public final class ClusterVersion {
     }
 
     /**
-     * Whether the cluster's version is to rise to what its members serve: it began from the data of an older etcd, or
-     * has no version yet.
-     *
-     * @param apiVersion empty for a member that leaves the version to others
-     */
-    public static boolean isBehind(@Nullable String agreed, String apiVersion) {
-        return agreed == null ? !apiVersion.isEmpty() : isAbove(apiVersion, agreed);
-    }
-
-    /**
      * What the cluster's version is to become; null where it stays.
      *
      * @param agreed what it is, null for a new cluster

@@ -9,7 +9,7 @@ import java.util.List;
  * @param identity its id and that of its cluster
  * @param name its human-readable name
  * @param clientUrls where clients reach it
- * @param apiVersion the etcd version whose API it serves, {@code 3.7.1}; empty where that is of no concern
+ * @param apiVersion the etcd version whose API it serves, {@code 3.7.1}
  * @param life the number of its data directory, by which another directory under the same id is told from it; 0 for one
  *     that has none
  */
@@ -22,10 +22,5 @@ public record MemberInfo(MemberIdentity identity, String name, List<String> clie
     /** The member's id. */
     public long id() {
         return identity.memberId();
-    }
-
-    /** The same member for a part that leaves the cluster's version to others. */
-    public MemberInfo withoutVersion() {
-        return new MemberInfo(identity, name, clientUrls, "", life);
     }
 }

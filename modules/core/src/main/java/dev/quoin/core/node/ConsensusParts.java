@@ -32,6 +32,7 @@ import dev.quoin.core.upkeep.AutoCompactor;
 import dev.quoin.core.upkeep.LogTrimmer;
 import dev.quoin.core.upkeep.Quota;
 import dev.quoin.core.upkeep.Upkeep;
+import dev.quoin.core.version.VersionGauge;
 import dev.quoin.core.version.VersionMonitor;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.function.Function;
@@ -142,9 +143,11 @@ final class ConsensusParts {
                 reads,
                 pending,
                 quota,
-                config.member().withoutVersion(),
+                config.member(),
                 options.cluster().electionTimeout().toNanos());
-        versions = new VersionMonitor(context, peers, proposer, storage.rules, config.member());
+        VersionGauge gauge =
+                new VersionGauge(host.meters(), storage.store, config.member().apiVersion());
+        versions = new VersionMonitor(context, peers, proposer, storage.rules, config.member(), gauge);
         corruption = new CorruptionCheck(context, peers, alarms, storage.hashes, options.corruption(), storage.rules);
         autoCompactor = new AutoCompactor(context, proposer, options.compaction());
         lives = Lives.of(storage.store, config.member().life());

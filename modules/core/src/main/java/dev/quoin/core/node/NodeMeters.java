@@ -5,7 +5,6 @@ import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
 import dev.quoin.core.cluster.Alarms;
-import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.lease.LeaseCounts;
@@ -31,7 +30,7 @@ final class NodeMeters {
     static void show(Meters meters, NodeConfig config, StorageParts storage, ConsensusParts log) {
         NodeMeters shown = new NodeMeters(meters);
         shown.consensus(log);
-        shown.member(config, storage.store);
+        shown.member(config);
         shown.alarms(storage.store, config.member().id());
         shown.keys(storage.counts);
         shown.store(storage.store);
@@ -92,7 +91,7 @@ final class NodeMeters {
         meters.gauge(name, help, () -> figure.applyAsDouble(consensus.status()));
     }
 
-    private void member(NodeConfig config, Store store) {
+    private void member(NodeConfig config) {
         MemberInfo member = config.member();
         Label id = new Label("server_id", Long.toHexString(member.id()));
         meters.gauge(
@@ -106,12 +105,7 @@ final class NodeMeters {
                 "Which version is running. 1 for 'server_version' label with current version.",
                 () -> 1,
                 version);
-        Label cluster = new Label("cluster_version", minor(member.apiVersion()));
-        meters.gauge(
-                "etcd_cluster_version",
-                "Which version is running. 1 for 'cluster_version' label with current cluster version",
-                () -> hasVersion(store),
-                cluster);
+
         meters.gauge(
                 "etcd_server_quota_backend_bytes",
                 "Current backend storage quota size in bytes.",
@@ -135,16 +129,6 @@ final class NodeMeters {
             return Alarms.list(view.backend(), type).stream().anyMatch(alarm -> alarm.getMemberID() == memberId)
                     ? 1
                     : 0;
-        }
-    }
-
-    private static String minor(String version) {
-        return version.substring(0, version.lastIndexOf('.'));
-    }
-
-    private static double hasVersion(Store store) {
-        try (StoreView view = store.openView()) {
-            return ClusterTable.version(view.backend()) == null ? 0 : 1;
         }
     }
 

@@ -5,7 +5,6 @@ import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.core.cluster.ClusterTable;
-import dev.quoin.core.cluster.ClusterVersion;
 import dev.quoin.core.cluster.LifeField;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.MemberInfo;
@@ -18,20 +17,16 @@ import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.membership.Attributes;
 import dev.quoin.protocol.membership.ClusterMemberAttrSetRequest;
-import dev.quoin.protocol.membership.ClusterVersionSetRequest;
 import dev.quoin.protocol.rpc.Member;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a member does of its own accord, a few times a second: it makes its name and client URLs known to the cluster,
- * sets the cluster's version where it leads, watches its quota, and gives up requests that are past their time.
+ * watches its quota, and gives up requests that are past their time.
  */
 public final class Upkeep {
-    private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
+
     private static final long TICK = 200_000_000L;
     /** Where the log has not grown since the last look. */
     private static final long IDLE_TICK = 5 * TICK;
@@ -51,7 +46,7 @@ public final class Upkeep {
     private final CatchingUp catchingUp;
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean published;
-    private boolean versionSet;
+
     private int ticksUntilRetry;
     private long seenIndex;
 
@@ -100,8 +95,8 @@ public final class Upkeep {
     private void tick() {
         pending.expire(clock.nanoTime());
         ConsensusStatus status = consensus.status();
-        if (status.leaderId() != 0 && --ticksUntilRetry < 0 && !(published && versionSet)) {
-            look(status);
+        if (status.leaderId() != 0 && --ticksUntilRetry < 0 && !published) {
+            look();
         }
         if (published) {
             quota.look();
@@ -113,19 +108,14 @@ public final class Upkeep {
         agent.schedule(published && catchingUp.isOver() ? idle ? IDLE_TICK : TICK : FIRST_TICK, this::tick);
     }
 
-    private void look(ConsensusStatus status) {
-        String agreed;
+    private void look() {
         try (StoreView view = store.openView()) {
             Member self = ClusterTable.member(view.backend(), info.id());
             published = self != null && isKnownAs(self) && ClusterTable.life(view.backend(), info.id()) == info.life();
-            agreed = ClusterTable.version(view.backend());
-            versionSet = !ClusterVersion.isBehind(agreed, info.apiVersion());
+
             if (self != null && !published) {
                 publish();
             }
-        }
-        if (published && !versionSet && status.leader()) {
-            setVersion(agreed);
         }
     }
 
@@ -139,26 +129,11 @@ public final class Upkeep {
                 .setMemberAttributes(
                         Attributes.newBuilder().setName(info.name()).addAllClientUrls(info.clientUrls()))
                 .build();
-        propose(
+        Proposal proposal = Proposal.own(
                 InternalRaftRequest.CLUSTER_MEMBER_ATTR_SET_FIELD_NUMBER,
                 LifeField.with(request, info.life()).toByteArray());
-    }
-
-    private void setVersion(@Nullable String agreed) {
-        String version = ClusterVersion.of(info.apiVersion());
-        if (agreed == null) {
-            LOG.atInfo().addKeyValue("cluster-version", version).log("setting up initial cluster version");
-        } else {
-            LOG.atInfo().addKeyValue("from", agreed).addKeyValue("to", version).log("updating cluster version");
-        }
-        propose(
-                InternalRaftRequest.CLUSTER_VERSION_SET_FIELD_NUMBER,
-                ClusterVersionSetRequest.newBuilder().setVer(version).build().toByteArray());
-    }
-
-    private void propose(int operation, byte[] request) {
         ticksUntilRetry = RETRY_TICKS;
-        proposer.propose(Proposal.own(operation, request), outcome -> agent.offer(() -> ticksUntilRetry = 0));
+        proposer.propose(proposal, outcome -> agent.offer(() -> ticksUntilRetry = 0));
     }
 
     private void tellIfReady() {

@@ -49,6 +49,7 @@ public final class VersionMonitor {
     private final Proposer proposer;
     private final StateRules rules;
     private final MemberInfo info;
+    private final VersionGauge gauge;
     /** Until then an answer is waited for. */
     private long busyUntil;
 
@@ -57,7 +58,12 @@ public final class VersionMonitor {
 
     /** Asks members, and proposes what they have in common. */
     public VersionMonitor(
-            MemberContext context, PeerTransport peers, Proposer proposer, StateRules rules, MemberInfo info) {
+            MemberContext context,
+            PeerTransport peers,
+            Proposer proposer,
+            StateRules rules,
+            MemberInfo info,
+            VersionGauge gauge) {
         this.agent = context.agent();
         this.clock = context.clock();
         this.store = context.store();
@@ -66,6 +72,7 @@ public final class VersionMonitor {
         this.proposer = proposer;
         this.rules = rules;
         this.info = info;
+        this.gauge = gauge;
     }
 
     /** Begins to look. */
@@ -94,6 +101,9 @@ public final class VersionMonitor {
 
     private void tick() {
         Agreed agreed = agreed();
+        if (agreed.version != null) {
+            gauge.show(agreed.version);
+        }
         tellOfDowngrade(agreed.downgrade);
         ConsensusStatus status = consensus.status();
         agent.schedule(agreed.version != null ? EVERY : status.leaderId() == 0 ? AT_ONCE : SOON, this::tick);

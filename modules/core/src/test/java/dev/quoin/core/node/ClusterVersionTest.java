@@ -30,10 +30,10 @@ class ClusterVersionTest {
 
     @Test
     void onlyTheFirstTwoNumbersCount() {
-        assertThat(ClusterVersion.isBehind("3.7.0", "3.7.1")).isFalse();
-        assertThat(ClusterVersion.isBehind("3.10.0", "3.7.1")).isFalse();
-        assertThat(ClusterVersion.isBehind("3.5.0", "3.7.1")).isTrue();
-        assertThat(ClusterVersion.isBehind(null, "3.7.1")).isTrue();
+        assertThat(ClusterVersion.next("3.7.0", "3.7.1", null)).isNull();
+        assertThat(ClusterVersion.next("3.10.0", "3.7.1", null)).isNull();
+        assertThat(ClusterVersion.next("3.5.0", "3.7.1", null)).isEqualTo("3.7.0");
+        assertThat(ClusterVersion.next(null, "3.7.1", null)).isEqualTo("3.7.0");
         assertThat(ClusterVersion.of("3.7.1")).isEqualTo("3.7.0");
     }
 

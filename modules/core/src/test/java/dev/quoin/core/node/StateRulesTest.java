@@ -76,6 +76,11 @@ class StateRulesTest {
         assertThat(status().getDowngradeInfo().getEnabled()).isTrue();
         assertThat(status().getDowngradeInfo().getTargetVersion()).isEqualTo("3.6.0");
         assertThat(downgradePage()).isEqualTo("true");
+        String earlier = "etcd_cluster_version{cluster_version=\"3.6\"}";
+        fixture.run(
+                "the metric follows the cluster", () -> fixture.host.meters().has(earlier));
+        assertThat(fixture.host.meters().value(earlier)).isEqualTo(1);
+        assertThat(fixture.host.meters().value(earlier.replace("3.6", "3.7"))).isZero();
 
         fixture.ask(
                 EtcdMethods.MAINTENANCE_DOWNGRADE,
