@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.quoin.core.audit.AuditRecord;
 import dev.quoin.core.audit.AuditTargets;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.Compare;
@@ -91,7 +92,7 @@ class AuditTest {
                     WatchRequest.newBuilder()
                             .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
                             .build());
-            fixture.run("the watch is there", () -> !watch.messages.isEmpty());
+            fixture.run("the watch is there", () -> !watch.messages().isEmpty());
             assertThat(heard.stream().map(AuditTest::text)).containsExactly("anonymous Watch/Watch [k] [] OK ");
             assertThat(heard.getFirst().nanos()).isEqualTo(AuditRecord.BEGUN);
         }

@@ -3,6 +3,7 @@ package dev.quoin.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
@@ -54,7 +55,7 @@ class CallMetersTest {
                     WatchRequest.newBuilder()
                             .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
                             .build());
-            fixture.run("the watch is there", () -> !watch.messages.isEmpty());
+            fixture.run("the watch is there", () -> !watch.messages().isEmpty());
             assertThat(value(fixture, "grpc_server_started_total{" + WATCH)).isEqualTo(1);
             assertThat(value(fixture, "grpc_server_msg_received_total{" + WATCH))
                     .isEqualTo(1);

@@ -7,6 +7,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.upkeep.Defragmenter;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.DefragmentResponse;
@@ -39,17 +40,17 @@ class DefragmentationTest {
         RecordedCall[] late = new RecordedCall[2];
         during = () -> {
             if (turns == 1) {
-                assertThat(first.status).isNull();
+                assertThat(first.status()).isNull();
                 late[0] = ask();
                 late[1] = ask();
             } else {
-                assertThat(beside.status).isEqualTo(StatusCode.OK);
+                assertThat(beside.status()).isEqualTo(StatusCode.OK);
             }
-            assertThat(late).allSatisfy(call -> assertThat(call.status).isNull());
+            assertThat(late).allSatisfy(call -> assertThat(call.status()).isNull());
         };
         host.simulation().runUntilIdle();
         assertThat(turns).isEqualTo(2);
-        assertThat(late).allSatisfy(call -> assertThat(call.status).isEqualTo(StatusCode.OK));
+        assertThat(late).allSatisfy(call -> assertThat(call.status()).isEqualTo(StatusCode.OK));
     }
 
     @Test
@@ -59,12 +60,12 @@ class DefragmentationTest {
         };
         RecordedCall call = ask();
         host.simulation().runUntilIdle();
-        assertThat(call.status).isEqualTo(StatusCode.UNKNOWN);
-        assertThat(call.text).isEqualTo("data/000653.sst: No space left on device");
+        assertThat(call.status()).isEqualTo(StatusCode.UNKNOWN);
+        assertThat(call.text()).isEqualTo("data/000653.sst: No space left on device");
     }
 
     private RecordedCall ask() {
-        RecordedCall call = new RecordedCall(EtcdMethods.MAINTENANCE_DEFRAGMENT.path(), loop);
+        RecordedCall call = new RecordedCall(EtcdMethods.MAINTENANCE_DEFRAGMENT.path(), loop::offer, Map.of());
         defragmenter.defragment(call, DefragmentResponse::getDefaultInstance);
         return call;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.mvcc.Event;
 import dev.quoin.protocol.mvcc.KeyValue;
@@ -57,13 +58,13 @@ class EtcdCasesTest {
                         .addSuccess(putOp("w", "1"))
                         .addSuccess(range)
                         .build());
-        assertThat(txn.status).isEqualTo(StatusCode.OUT_OF_RANGE);
-        assertThat(txn.text).isEqualTo("etcdserver: mvcc: required revision has been compacted");
+        assertThat(txn.status()).isEqualTo(StatusCode.OUT_OF_RANGE);
+        assertThat(txn.text()).isEqualTo("etcdserver: mvcc: required revision has been compacted");
         assertThat(get("w").getKvsCount()).isZero();
         RecordedCall alone = fixture.call(
                 EtcdMethods.KV_RANGE,
                 RangeRequest.newBuilder().setKey(text("k")).setRevision(-1).build());
-        assertThat(alone.status).isEqualTo(StatusCode.OK);
+        assertThat(alone.status()).isEqualTo(StatusCode.OK);
     }
 
     @Test
@@ -80,7 +81,7 @@ class EtcdCasesTest {
             TxnRequest.newBuilder().addSuccess(op(delete)).addSuccess(op(put)).build()
         }) {
             RecordedCall refused = fixture.call(EtcdMethods.KV_TXN, both);
-            assertThat(refused.text).isEqualTo("etcdserver: duplicate key given in txn request");
+            assertThat(refused.text()).isEqualTo("etcdserver: duplicate key given in txn request");
         }
         TxnRequest branches = TxnRequest.newBuilder()
                 .addSuccess(RequestOp.newBuilder()
@@ -88,7 +89,7 @@ class EtcdCasesTest {
                                 .addSuccess(putOp("k1", ""))
                                 .addFailure(delete.getSuccess(0))))
                 .build();
-        assertThat(fixture.call(EtcdMethods.KV_TXN, branches).status).isEqualTo(StatusCode.OK);
+        assertThat(fixture.call(EtcdMethods.KV_TXN, branches).status()).isEqualTo(StatusCode.OK);
     }
 
     @Test
@@ -105,11 +106,11 @@ class EtcdCasesTest {
 
     @Test
     void transactionsMayBeNestedAsDeepAsOperationsAreAllowed() {
-        assertThat(fixture.call(EtcdMethods.KV_TXN, nested(128)).status).isEqualTo(StatusCode.OK);
+        assertThat(fixture.call(EtcdMethods.KV_TXN, nested(128)).status()).isEqualTo(StatusCode.OK);
         for (int levels : new int[] {129, 200, 300, 600}) {
             RecordedCall refused = fixture.call(EtcdMethods.KV_TXN, nested(levels));
-            assertThat(refused.status).isEqualTo(StatusCode.INVALID_ARGUMENT);
-            assertThat(refused.text).isEqualTo("etcdserver: too many operations in txn request");
+            assertThat(refused.status()).isEqualTo(StatusCode.INVALID_ARGUMENT);
+            assertThat(refused.text()).isEqualTo("etcdserver: too many operations in txn request");
         }
     }
 
@@ -141,7 +142,7 @@ class EtcdCasesTest {
                 .build();
         RangeResponse unary = RangeResponse.parseFrom(fixture.ask(EtcdMethods.KV_RANGE, request));
         RecordedCall stream = fixture.stream(EtcdMethods.KV_RANGE_STREAM, request);
-        fixture.run("the stream ends", () -> stream.status != null);
+        fixture.run("the stream ends", () -> stream.status() != null);
         RangeResponse streamed =
                 RangeStreamResponse.parseFrom(stream.response()).getRangeResponse();
         assertThat(streamed.getKvsList())
@@ -157,13 +158,13 @@ class EtcdCasesTest {
         long replaced = put("pk", "2");
         compact(replaced);
         RecordedCall stream = fixture.stream(EtcdMethods.WATCH, watch("pk", replaced));
-        fixture.run("the event comes", () -> stream.messages.size() >= 2);
-        Event event = WatchResponse.parseFrom(stream.messages.get(1)).getEvents(0);
+        fixture.run("the event comes", () -> stream.messages().size() >= 2);
+        Event event = WatchResponse.parseFrom(stream.messages().get(1)).getEvents(0);
         assertThat(event.getKv().getValue()).isEqualTo(text("2"));
         assertThat(event.hasPrevKv()).isFalse();
         put("pk", "3");
-        fixture.run("the next event comes", () -> stream.messages.size() >= 3);
-        Event next = WatchResponse.parseFrom(stream.messages.get(2)).getEvents(0);
+        fixture.run("the next event comes", () -> stream.messages().size() >= 3);
+        Event next = WatchResponse.parseFrom(stream.messages().get(2)).getEvents(0);
         assertThat(next.getPrevKv().getValue()).isEqualTo(text("2"));
     }
 

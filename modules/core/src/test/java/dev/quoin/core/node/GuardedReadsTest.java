@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MemberListRequest;
 import org.junit.jupiter.api.Test;
@@ -19,8 +20,8 @@ class GuardedReadsTest {
             RecordedCall list = fixture.call(
                     EtcdMethods.MEMBER_LIST,
                     MemberListRequest.newBuilder().setLinearizable(true).build());
-            assertThat(list.status).isEqualTo(StatusCode.INTERNAL);
-            assertThat(list.text).contains("a stored member cannot be read");
+            assertThat(list.status()).isEqualTo(StatusCode.INTERNAL);
+            assertThat(list.text()).contains("a stored member cannot be read");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.quoin.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.health.HealthCheckRequest;
 import dev.quoin.protocol.health.HealthCheckResponse;
 import dev.quoin.protocol.health.HealthCheckResponse.ServingStatus;
@@ -26,7 +27,7 @@ class HealthServiceTest {
         RecordedCall call = fixture.stream(
                 EtcdMethods.HEALTH_WATCH,
                 HealthCheckRequest.newBuilder().setService(service).build());
-        fixture.run("an answer", () -> !call.messages.isEmpty());
-        return HealthCheckResponse.parseFrom(call.messages.getFirst()).getStatus();
+        fixture.run("an answer", () -> !call.messages().isEmpty());
+        return HealthCheckResponse.parseFrom(call.messages().getFirst()).getStatus();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
@@ -31,7 +32,7 @@ class HeldWatchesTest {
                             tuple(ByteString.copyFromUtf8("one"), ByteString.EMPTY, 2L),
                             tuple(ByteString.copyFromUtf8("a"), ByteString.copyFromUtf8("b"), 2L),
                             tuple(ALL, ALL, 2L));
-            fixture.onLoop(() -> last.listener.onCancel());
+            fixture.onLoop(() -> last.listener().onCancel());
             fixture.run("the watch is gone", () -> total(fixture) == 2);
         }
     }
@@ -42,7 +43,7 @@ class HeldWatchesTest {
         RecordedCall watch = fixture.stream(
                 EtcdMethods.WATCH,
                 WatchRequest.newBuilder().setCreateRequest(create).build());
-        fixture.run("the watch is there", () -> !watch.messages.isEmpty());
+        fixture.run("the watch is there", () -> !watch.messages().isEmpty());
         return watch;
     }
 

@@ -3,6 +3,7 @@ package dev.quoin.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseKeepAliveRequest;
@@ -69,8 +70,8 @@ class LeaseEndTest {
             RecordedCall call = fixture.stream(
                     EtcdMethods.LEASE_KEEP_ALIVE,
                     LeaseKeepAliveRequest.newBuilder().setID(7).build());
-            call.loop().execute(() -> Objects.requireNonNull(call.listener).onHalfClose());
-            fixture.run("the stream ends", () -> call.status != null);
+            call.loop().execute(() -> Objects.requireNonNull(call.listener()).onHalfClose());
+            fixture.run("the stream ends", () -> call.status() != null);
             assertThat(LeaseKeepAliveResponse.parseFrom(call.response()).getTTL())
                     .isEqualTo(60);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.Member;
 import dev.quoin.protocol.rpc.MemberAddRequest;
@@ -32,8 +33,8 @@ class MemberChangeAnswersTest {
             RecordedCall removal = fixture.call(
                     EtcdMethods.MEMBER_REMOVE,
                     MemberRemoveRequest.newBuilder().setID(id).build());
-            assertThat(removal.status).isEqualTo(StatusCode.NOT_FOUND);
-            assertThat(removal.text).isEqualTo("etcdserver: member not found");
+            assertThat(removal.status()).isEqualTo(StatusCode.NOT_FOUND);
+            assertThat(removal.text()).isEqualTo("etcdserver: member not found");
         }
     }
 

@@ -7,20 +7,18 @@ import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.WriteTxn;
-import dev.quoin.api.transport.ApiMethod;
-import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.cluster.FoundingMembers;
 import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.core.fixture.SimulatedNode;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.snapshot.BackendHome;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.testkit.host.SimHost;
 import dev.quoin.testkit.sim.SimNetwork;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,12 +32,10 @@ final class NodeFixture implements AutoCloseable {
             new FoundingMembers(Map.of("default", List.of("http://localhost:2380")), "etcd-cluster");
     static final MemberIdentity IDENTITY = FOUNDERS.identity("default");
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     final SimHost host;
     final Node node;
     private final Place place;
-    private final Agent loop;
+    private final SimulatedNode running;
     private @Nullable ScriptedLog log;
     private int viewsOnEngineThread;
 
@@ -107,16 +103,14 @@ final class NodeFixture implements AutoCloseable {
     NodeFixture(FeatureOptions options, AuditHook audit, Place place) {
         this.place = place;
         host = place.host;
-        loop = host.startAgent("loop", 1 << 12, () -> {});
+
         node = new Node(
                 new NodeConfig(config().member(), options),
                 place.environment(audit),
                 machine -> log = new ScriptedLog(host, machine, IDENTITY.memberId(), FOUNDERS.changes()));
         place.viewOpened = () -> viewsOnEngineThread += log().onEngineThread ? 1 : 0;
-        node.start();
-        boolean[] ready = new boolean[1];
-        node.whenReady(() -> ready[0] = true);
-        host.simulation().runUntil("the node is ready", () -> ready[0], PATIENCE);
+        running = new SimulatedNode(host, node);
+        running.awaitReady();
     }
 
     static NodeConfig config() {
@@ -131,11 +125,11 @@ final class NodeFixture implements AutoCloseable {
     }
 
     Agent loop() {
-        return loop;
+        return running.loop();
     }
 
     void onLoop(Runnable task) {
-        loop.offer(task);
+        loop().offer(task);
     }
 
     ScriptedLog log() {
@@ -144,43 +138,26 @@ final class NodeFixture implements AutoCloseable {
 
     /** Begins a unary call. */
     RecordedCall begin(EtcdMethods method, MessageLite request) {
-        RecordedCall call = new RecordedCall(method.path(), loop);
-        ApiMethod.Unary unary =
-                (ApiMethod.Unary) Objects.requireNonNull(node.api().method(method.path()));
-        loop.offer(() -> unary.handler().handle(call, ByteBuffer.wrap(request.toByteArray())));
-        return call;
+        return running.begin(method, request, Map.of());
     }
 
     /** Makes a unary call and waits for its end. */
     RecordedCall call(EtcdMethods method, MessageLite request) {
-        RecordedCall call = begin(method, request);
-        run(method + " is answered", () -> call.status != null);
-        return call;
+        return running.call(method, request, Map.of());
     }
 
     /** Makes a unary call that must succeed. */
     ByteString ask(EtcdMethods method, MessageLite request) {
-        RecordedCall call = call(method, request);
-        if (call.status != StatusCode.OK) {
-            throw new AssertionError(method + ": " + call.status + " " + call.text);
-        }
-        return call.response();
+        return call(method, request).response();
     }
 
     /** Opens a stream and sends its first message. */
     RecordedCall stream(EtcdMethods method, MessageLite request) {
-        RecordedCall call = new RecordedCall(method.path(), loop);
-        ApiMethod.Streaming stream =
-                (ApiMethod.Streaming) Objects.requireNonNull(node.api().method(method.path()));
-        loop.offer(() -> {
-            call.listener = stream.handler().open(call);
-            call.listener.onMessage(ByteBuffer.wrap(request.toByteArray()));
-        });
-        return call;
+        return begin(method, request);
     }
 
     void run(String what, BooleanSupplier until) {
-        host.simulation().runUntil(what, until, PATIENCE);
+        running.runUntil(what, until);
     }
 
     /** The backend, to be damaged. */
@@ -190,7 +167,6 @@ final class NodeFixture implements AutoCloseable {
 
     @Override
     public void close() {
-        node.close();
-        loop.close();
+        running.close();
     }
 }

@@ -3,6 +3,7 @@ package dev.quoin.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
@@ -28,7 +29,7 @@ class NodeMetersTest {
                     WatchRequest.newBuilder()
                             .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
                             .build());
-            fixture.run("the watch is there", () -> !watch.messages.isEmpty());
+            fixture.run("the watch is there", () -> !watch.messages().isEmpty());
             PutRequest put = PutRequest.newBuilder().setKey(KEY).build();
             fixture.ask(EtcdMethods.KV_PUT, put);
             fixture.ask(
@@ -45,7 +46,7 @@ class NodeMetersTest {
             fixture.ask(
                     EtcdMethods.KV_COMPACT,
                     CompactionRequest.newBuilder().setRevision(3).build());
-            fixture.run("events are sent", () -> watch.messages.size() >= 4);
+            fixture.run("events are sent", () -> watch.messages().size() >= 4);
             assertThat(value(fixture, "etcd_mvcc_put_total")).isEqualTo(2);
             assertThat(value(fixture, "etcd_mvcc_txn_total")).isEqualTo(1);
             assertThat(value(fixture, "etcd_mvcc_range_total")).isEqualTo(1);

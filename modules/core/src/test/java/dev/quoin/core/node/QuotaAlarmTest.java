@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.corruption.CorruptionOptions;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.lease.LeaseOptions;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.server.RequestOptions;
@@ -42,17 +43,17 @@ class QuotaAlarmTest {
             alarm(fixture, AlarmAction.ACTIVATE);
             fixture.host.simulation().runFor(Duration.ofSeconds(10));
             RecordedCall refused = put(fixture, 10);
-            assertThat(refused.status).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
-            assertThat(refused.text).isEqualTo("etcdserver: mvcc: database space exceeded");
+            assertThat(refused.status()).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
+            assertThat(refused.text()).isEqualTo("etcdserver: mvcc: database space exceeded");
             alarm(fixture, AlarmAction.DEACTIVATE);
-            assertThat(put(fixture, 10).status).isEqualTo(StatusCode.OK);
+            assertThat(put(fixture, 10).status()).isEqualTo(StatusCode.OK);
         }
     }
 
     @Test
     void theMembersOwnAlarmGoesOnceThereIsSpace() throws Exception {
         try (NodeFixture fixture = new NodeFixture(SMALL, AuditHook.NONE)) {
-            while (put(fixture, 100_000).status == StatusCode.OK) {
+            while (put(fixture, 100_000).status() == StatusCode.OK) {
                 fixture.host.simulation().runFor(Duration.ofMillis(300));
             }
             fixture.host.simulation().runFor(Duration.ofSeconds(1));
@@ -72,7 +73,7 @@ class QuotaAlarmTest {
                             .build());
             fixture.host.simulation().runFor(Duration.ofSeconds(1));
             assertThat(alarm(fixture, AlarmAction.GET).getAlarmsCount()).isZero();
-            assertThat(put(fixture, 10).status).isEqualTo(StatusCode.OK);
+            assertThat(put(fixture, 10).status()).isEqualTo(StatusCode.OK);
         }
     }
 
@@ -80,7 +81,7 @@ class QuotaAlarmTest {
     @Test
     void whoCleansUpFindsEachStepDone() throws Exception {
         try (NodeFixture fixture = new NodeFixture(SMALL, AuditHook.NONE)) {
-            while (put(fixture, 100_000).status == StatusCode.OK) {
+            while (put(fixture, 100_000).status() == StatusCode.OK) {
                 fixture.host.simulation().runFor(Duration.ofMillis(30));
             }
             assertThat(alarm(fixture, AlarmAction.GET).getAlarmsCount()).isEqualTo(1);
@@ -96,7 +97,7 @@ class QuotaAlarmTest {
                     CompactionRequest.newBuilder().setRevision(revision).build());
             fixture.ask(EtcdMethods.MAINTENANCE_DEFRAGMENT, DefragmentRequest.getDefaultInstance());
             alarm(fixture, AlarmAction.DEACTIVATE);
-            assertThat(put(fixture, 10).status).isEqualTo(StatusCode.OK);
+            assertThat(put(fixture, 10).status()).isEqualTo(StatusCode.OK);
         }
     }
 
@@ -104,12 +105,12 @@ class QuotaAlarmTest {
     @Test
     void anAlarmThatIsLiftedWithoutRoomComesBack() throws Exception {
         try (NodeFixture fixture = new NodeFixture(SMALL, AuditHook.NONE)) {
-            while (put(fixture, 100_000).status == StatusCode.OK) {
+            while (put(fixture, 100_000).status() == StatusCode.OK) {
                 fixture.host.simulation().runFor(Duration.ofMillis(30));
             }
             alarm(fixture, AlarmAction.DEACTIVATE);
             assertThat(alarm(fixture, AlarmAction.GET).getAlarmsCount()).isEqualTo(1);
-            assertThat(put(fixture, 10).status).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
+            assertThat(put(fixture, 10).status()).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
         }
     }
 
@@ -117,7 +118,7 @@ class QuotaAlarmTest {
     @Test
     void anAlarmRaisedAgainByHandStands() throws Exception {
         try (NodeFixture fixture = new NodeFixture(SMALL, AuditHook.NONE)) {
-            while (put(fixture, 100_000).status == StatusCode.OK) {
+            while (put(fixture, 100_000).status() == StatusCode.OK) {
                 fixture.host.simulation().runFor(Duration.ofMillis(300));
             }
             fixture.host.simulation().runFor(Duration.ofSeconds(1));

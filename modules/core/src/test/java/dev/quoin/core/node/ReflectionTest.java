@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.reflection.ExtensionRequest;
 import dev.quoin.protocol.reflection.ServerReflectionRequest;
@@ -107,7 +108,7 @@ class ReflectionTest {
     private ServerReflectionResponse ask(EtcdMethods method, ServerReflectionRequest request)
             throws InvalidProtocolBufferException {
         RecordedCall call = fixture.stream(method, request);
-        fixture.run("an answer", () -> !call.messages.isEmpty());
-        return ServerReflectionResponse.parseFrom(call.messages.getFirst());
+        fixture.run("an answer", () -> !call.messages().isEmpty());
+        return ServerReflectionResponse.parseFrom(call.messages().getFirst());
     }
 }

@@ -3,6 +3,7 @@ package dev.quoin.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.SnapshotRequest;
 import java.time.Duration;
@@ -24,15 +25,15 @@ class SnapshotStreamsTest {
                 unread.add(call);
             }
             fixture.host.simulation().runFor(Duration.ofSeconds(1));
-            assertThat(unread).allMatch(call -> call.status == null);
+            assertThat(unread).allMatch(call -> call.status() == null);
             RecordedCall refused = open(fixture);
-            fixture.run("an answer", () -> refused.status != null);
-            assertThat(refused.status).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
-            assertThat(refused.text).isEqualTo("etcdserver: too many requests");
+            fixture.run("an answer", () -> refused.status() != null);
+            assertThat(refused.status()).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
+            assertThat(refused.text()).isEqualTo("etcdserver: too many requests");
             unread.getFirst().ready(true);
-            fixture.run("the end of the first", () -> unread.getFirst().status == StatusCode.OK);
+            fixture.run("the end of the first", () -> unread.getFirst().status() == StatusCode.OK);
             RecordedCall next = open(fixture);
-            fixture.run("a snapshot", () -> next.status == StatusCode.OK);
+            fixture.run("a snapshot", () -> next.status() == StatusCode.OK);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.quoin.tests.metamorphic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.auth.Permission.Type;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -217,8 +218,8 @@ class AuthGapsTest {
                                 .setRangeEnd(bytes(end))
                                 .setPrevKv(true))
                         .build());
-        core.runUntil("the watch is answered", () -> !call.sent().isEmpty());
-        return WatchResponse.parseFrom(call.sent().getFirst()).getCancelReason();
+        core.runUntil("the watch is answered", () -> !call.messages().isEmpty());
+        return WatchResponse.parseFrom(call.messages().getFirst()).getCancelReason();
     }
 
     private static TxnRequest with(RequestOp.Builder op) {

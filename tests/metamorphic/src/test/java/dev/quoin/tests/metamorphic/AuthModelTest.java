@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.auth.Permission;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -136,9 +137,9 @@ class AuthModelTest {
 
     private static String watch(CoreUnderTest core, AuthSetUp auth, String user, Message request) throws Exception {
         RecordedCall call = auth.open(user, EtcdMethods.WATCH, request);
-        core.runUntil("the watch is answered", () -> !call.sent().isEmpty());
+        core.runUntil("the watch is answered", () -> !call.messages().isEmpty());
         call.cancel();
-        WatchResponse response = WatchResponse.parseFrom(call.sent().getFirst());
+        WatchResponse response = WatchResponse.parseFrom(call.messages().getFirst());
         assertThat(response.getCreated()).isTrue();
         return response.getCancelReason().replace("rpc error: code = PermissionDenied desc = ", "");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.auth.Permission;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthEnableRequest;
@@ -100,7 +101,8 @@ final class AuthSetUp {
         assertThat(call.isOk()).as("%s logs in: %s", user, call.text()).isTrue();
         try {
             tokens.put(
-                    user, AuthenticateResponse.parseFrom(call.sent().getFirst()).getToken());
+                    user,
+                    AuthenticateResponse.parseFrom(call.messages().getFirst()).getToken());
         } catch (InvalidProtocolBufferException e) {
             throw new AssertionError(e);
         }

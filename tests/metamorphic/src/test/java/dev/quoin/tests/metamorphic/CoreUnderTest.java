@@ -8,6 +8,8 @@ import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.core.cluster.FoundingMembers;
 import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.core.fixture.SimulatedNode;
 import dev.quoin.core.node.FeatureOptions;
 import dev.quoin.core.node.Node;
 import dev.quoin.core.node.NodeConfig;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A whole node over a backend, driven through its API in one thread and virtual time; can be stopped and started. */
 final class CoreUnderTest implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
     private static final FoundingMembers FOUNDERS =
             new FoundingMembers(Map.of("default", List.of("http://localhost:2380")), "etcd-cluster");
 
@@ -38,8 +40,7 @@ final class CoreUnderTest implements AutoCloseable {
     private final SimHost host;
     private final FeatureOptions options;
     private final List<byte[]> log = new ArrayList<>();
-    private Node node;
-    private ApiDriver api;
+    private SimulatedNode running;
 
     CoreUnderTest(StorageBackendProvider provider, Path directory, long seed) {
         this(provider, directory, seed, FeatureOptions.DEFAULT);
@@ -54,7 +55,7 @@ final class CoreUnderTest implements AutoCloseable {
     }
 
     private void open() {
-        node = new Node(
+        Node node = new Node(
                 config(),
                 new NodeEnvironment(
                         host,
@@ -62,11 +63,8 @@ final class CoreUnderTest implements AutoCloseable {
                         new PeerHub(new SimNetwork(host.simulation()).connect(IDENTITY.memberId())),
                         List.of()),
                 machine -> new LocalLog(host, log, IDENTITY.memberId(), new Bootstrap(FOUNDERS.changes()), machine));
-        api = new ApiDriver(host, node.api(), PATIENCE);
-        node.start();
-        boolean[] ready = new boolean[1];
-        node.whenReady(() -> ready[0] = true);
-        host.simulation().runUntil("the node is ready", () -> ready[0], PATIENCE);
+        running = new SimulatedNode(host, node);
+        running.awaitReady();
     }
 
     private BackendHome home() {
@@ -90,23 +88,27 @@ final class CoreUnderTest implements AutoCloseable {
     }
 
     RecordedCall call(EtcdMethods method, Message request) {
-        return api.call(method, request, false);
+        return callAs(null, method, request);
     }
 
     RecordedCall stream(EtcdMethods method, Message request) {
-        return api.stream(method, request, false);
+        return streamAs(null, method, request);
     }
 
     RecordedCall callAs(@Nullable String token, EtcdMethods method, Message request) {
-        return api.callAs(token, method, request);
+        return running.call(method, request, headers(token));
     }
 
     RecordedCall streamAs(@Nullable String token, EtcdMethods method, Message request) {
-        return api.streamAs(token, method, request);
+        return running.begin(method, request, headers(token));
+    }
+
+    private static Map<String, String> headers(@Nullable String token) {
+        return token == null ? Map.of() : Map.of("token", token);
     }
 
     void runUntil(String what, java.util.function.BooleanSupplier condition) {
-        host.simulation().runUntil(what, condition, PATIENCE);
+        running.runUntil(what, condition);
     }
 
     /** Lets time pass. */
@@ -121,7 +123,6 @@ final class CoreUnderTest implements AutoCloseable {
 
     @Override
     public void close() {
-        node.close();
-        api.close();
+        running.close();
     }
 }

@@ -7,6 +7,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.backend.mapdb.MapdbBackendProvider;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmMember;
@@ -131,7 +132,7 @@ class CorruptionTest {
         AlarmRequest request =
                 AlarmRequest.newBuilder().setAction(AlarmAction.GET).build();
         RecordedCall call = member.call(EtcdMethods.MAINTENANCE_ALARM, request);
-        return AlarmResponse.parseFrom(call.sent().getFirst()).getAlarmsList();
+        return AlarmResponse.parseFrom(call.messages().getFirst()).getAlarmsList();
     }
 
     private static PutRequest put(String key, String value) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.backend.mapdb.MapdbBackendProvider;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.HashKVRequest;
@@ -56,7 +57,7 @@ class EtcdLanguageTest {
             RecordedCall call =
                     trio.member(i).call(EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance());
             assertThat(call.isOk()).isTrue();
-            hashes.add(HashKVResponse.parseFrom(call.sent().getFirst()).getHash());
+            hashes.add(HashKVResponse.parseFrom(call.messages().getFirst()).getHash());
         }
         return hashes;
     }

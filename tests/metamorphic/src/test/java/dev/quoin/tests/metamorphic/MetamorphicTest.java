@@ -10,6 +10,7 @@ import dev.quoin.backend.lmdb.LmdbBackendProvider;
 import dev.quoin.backend.mapdb.MapdbBackendProvider;
 import dev.quoin.backend.rocksdb.RocksdbBackendProvider;
 import dev.quoin.core.answer.RequestException;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.kv.TxnChecks;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.mvcc.Event;
@@ -113,7 +114,7 @@ class MetamorphicTest {
         Message actual = step.method()
                 .response()
                 .getParserForType()
-                .parseFrom(call.sent().getFirst());
+                .parseFrom(call.messages().getFirst());
         assertThat(actual).as(where + step).isEqualTo(expected);
     }
 
@@ -147,7 +148,7 @@ class MetamorphicTest {
         RecordedCall call = core.call(
                 EtcdMethods.MAINTENANCE_HASH_KV,
                 HashKVRequest.newBuilder().setRevision(revision).build());
-        HashKVResponse response = HashKVResponse.parseFrom(call.sent().getFirst());
+        HashKVResponse response = HashKVResponse.parseFrom(call.messages().getFirst());
         // At the revision of a compaction, the hash is told that the compaction found, as long as the node remembers
         // it.
         long before = revision == model.compacted() ? model.compactedBefore() : model.compacted();
@@ -172,7 +173,7 @@ class MetamorphicTest {
         RecordedCall call = core.stream(EtcdMethods.KV_RANGE_STREAM, range);
         core.runUntil("the stream ends", call::isEnded);
         RangeResponse.Builder whole = RangeResponse.newBuilder();
-        for (byte[] piece : call.sent()) {
+        for (ByteString piece : call.messages()) {
             whole.mergeFrom(RangeStreamResponse.parseFrom(piece).getRangeResponse());
         }
         assertThat(whole.build()).as("stream of " + range).isEqualTo(model.range(range));
@@ -207,7 +208,7 @@ class MetamorphicTest {
 
     private static List<Event> events(RecordedCall call) {
         List<Event> events = new ArrayList<>();
-        for (byte[] message : call.sent()) {
+        for (ByteString message : call.messages()) {
             try {
                 events.addAll(WatchResponse.parseFrom(message).getEventsList());
             } catch (InvalidProtocolBufferException e) {

@@ -72,7 +72,7 @@ class QuotaTest {
             assertThat(put(node, key.apply(taken))).as("a put after a restart").isFalse();
             StatusResponse status = StatusResponse.parseFrom(
                     node.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance())
-                            .sent()
+                            .messages()
                             .getFirst());
             assertThat(status.getDbSizeInUse()).isBetween((long) QUOTA, (long) QUOTA + 4 * VALUE);
             empty(node);

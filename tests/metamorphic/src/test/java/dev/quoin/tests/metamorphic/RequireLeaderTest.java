@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.backend.mapdb.MapdbBackendProvider;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
@@ -36,7 +37,7 @@ class RequireLeaderTest {
             RecordedCall bound = member.stream(EtcdMethods.WATCH, WATCH, true);
             RecordedCall unbound = member.stream(EtcdMethods.WATCH, WATCH, false);
             trio.run(Duration.ofSeconds(1));
-            assertThat(bound.sent()).hasSize(1);
+            assertThat(bound.messages()).hasSize(1);
             assertThat(member.call(EtcdMethods.KV_RANGE, RANGE, true).isOk()).isTrue();
 
             member.isolate();

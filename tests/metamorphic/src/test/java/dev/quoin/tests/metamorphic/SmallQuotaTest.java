@@ -8,6 +8,7 @@ import dev.quoin.backend.lmdb.LmdbBackendProvider;
 import dev.quoin.backend.mapdb.MapdbBackendProvider;
 import dev.quoin.backend.rocksdb.RocksdbBackendProvider;
 import dev.quoin.core.corruption.CorruptionOptions;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.lease.LeaseOptions;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.node.FeatureOptions;

@@ -10,6 +10,8 @@ import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.consensus.raft.runtime.RaftProvider;
 import dev.quoin.core.cluster.FoundingMembers;
 import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.core.fixture.SimulatedNode;
 import dev.quoin.core.node.FeatureOptions;
 import dev.quoin.core.node.Node;
 import dev.quoin.core.node.NodeConfig;
@@ -36,7 +38,6 @@ final class Trio implements AutoCloseable {
     static final int COUNT = 3;
 
     private static final Path LOG = Path.of("/member/wal");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final StorageBackendProvider backends;
     private final Path folder;
@@ -83,9 +84,7 @@ final class Trio implements AutoCloseable {
         final MemberIdentity identity;
         private final String name;
         private final SimHost host;
-        private Node node;
-        private ApiDriver api;
-        private boolean ready;
+        private SimulatedNode node;
         private boolean running;
 
         Member(int number) {
@@ -105,28 +104,25 @@ final class Trio implements AutoCloseable {
         void start() {
             RaftProvider raft = new RaftProvider();
             PeerHub peers = new PeerHub(network.connect(identity.memberId()));
-            node = new Node(
+            Node made = new Node(
                     config(),
                     new NodeEnvironment(host, this, peers, List.of()),
                     machine -> raft.open(
                             raft.configSpec().read(Map.of()),
                             new ConsensusContext(
                                     host, LOG, identity, new Bootstrap(founders.changes()), machine, peers)));
-            api = new ApiDriver(host, node.api(), PATIENCE);
-            node.start();
+            node = new SimulatedNode(host, made);
             running = true;
-            ready = false;
-            node.whenReady(() -> ready = true);
         }
 
         void awaitReady() {
-            simulation.runUntil(name + " is ready", () -> ready, PATIENCE);
+            node.awaitReady();
         }
 
         void stop() {
             running = false;
             node.close();
-            api.close();
+
             network.disconnect(identity.memberId());
         }
 
@@ -135,11 +131,15 @@ final class Trio implements AutoCloseable {
         }
 
         RecordedCall call(EtcdMethods method, Message request, boolean requiresLeader) {
-            return api.call(method, request, requiresLeader);
+            return node.call(method, request, headers(requiresLeader));
         }
 
         RecordedCall stream(EtcdMethods method, Message request, boolean requiresLeader) {
-            return api.stream(method, request, requiresLeader);
+            return node.begin(method, request, headers(requiresLeader));
+        }
+
+        private static Map<String, String> headers(boolean requiresLeader) {
+            return requiresLeader ? Map.of("hasleader", "true") : Map.of();
         }
 
         /** Has the others take it for an etcd, or not. */
