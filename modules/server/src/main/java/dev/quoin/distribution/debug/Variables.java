@@ -3,7 +3,11 @@ package dev.quoin.distribution.debug;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.transport.Page;
 import dev.quoin.distribution.log.Json;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,11 +35,21 @@ final class Variables {
      * As the operator gave them: without what the launcher tells the virtual machine, which ends with the main class.
      */
     private static List<String> arguments() {
-        List<String> all =
-                ProcessHandle.current().info().arguments().map(List::of).orElse(List.of());
+        List<String> all = commandLine();
         List<String> shown = new ArrayList<>(List.of("quoin"));
         shown.addAll(all.subList(Math.min(all.size(), all.indexOf("--module") + 2), all.size()));
         return shown;
+    }
+
+    /** On Linux, Java gives no arguments for a command line beyond 4 KiB, which the module path alone may fill. */
+    private static List<String> commandLine() {
+        try {
+            byte[] line = Files.readAllBytes(Path.of("/proc/self/cmdline"));
+            List<String> words = List.of(new String(line, StandardCharsets.UTF_8).split("\0", -1));
+            return words.subList(1, words.size() - 1);
+        } catch (IOException e) {
+            return ProcessHandle.current().info().arguments().map(List::of).orElse(List.of());
+        }
     }
 
     private static Map<String, Object> memory() {

@@ -155,9 +155,26 @@ class LauncherTest {
         write("lib/shipped-plugins", "raft\nrocksdb\n");
         Map<String, String> variables =
                 Map.of("QUOIN_JAVA_OPTS", options == null ? "" : options, "QUOIN_MEMORY", memory, "command", "");
-        String java = run("choose memory module-path java-options", "\"$*\"", variables, "--name=m1");
+        String java = run("choose memory jars module-path java-options", "\"$*\"", variables, "--name=m1");
         assertThat(java).contains("-Dshipped=true", told).endsWith("dev.quoin.distribution.Main --name=m1");
         String kind = last.substring(0, last.startsWith("-Xmx") ? 4 : last.length());
         assertThat(java.substring(java.lastIndexOf(kind))).startsWith(last);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LANG", "LC_ALL"})
+    void jarsAreNamedInTheOrderOfTheirBytesAndTheLocaleIsKept(String variable) throws Exception {
+        for (String file : List.of("ab.jar", "a-c.jar", "Z.jar", "jvm.options", "training/driver.jar")) {
+            write("lib/" + file, "");
+        }
+        write("lib/shipped-plugins", "raft\nrocksdb\nlmdb\n");
+        write("plugins/raft/raft.jar", "");
+        write("plugins/rocksdb/jvm.options", "");
+        write("plugins/lmdb/lmdb.jar", "");
+        String printed =
+                run("choose jars module-path", "\"$path ${LC_ALL-none}\"", Map.of(variable, "C.UTF-8", "command", ""));
+        assertThat(printed.replace("/proc/self/fd/9/", "").replace(folder + "/", ""))
+                .isEqualTo("lib/Z.jar:lib/a-c.jar:lib/ab.jar:plugins/raft/raft.jar "
+                        + (variable.equals("LC_ALL") ? "C.UTF-8" : "none"));
     }
 }

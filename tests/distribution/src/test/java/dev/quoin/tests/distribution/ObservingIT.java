@@ -29,6 +29,7 @@ class ObservingIT {
         try (RunningNode node = RunningNode.start(tree.command("--data-dir=" + folder.resolve("closed")))) {
             assertThat(get(node, "/debug/threads").statusCode()).isEqualTo(404);
             assertThat(get(node, "/debug/vars").statusCode()).isEqualTo(200);
+            assertThat(get(node, "/debug/vars").body()).contains("\"cmdline\":[\"quoin\",\"--data-dir=");
         }
     }
 
