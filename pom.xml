@@ -60,6 +60,7 @@
     <module>modules/cli</module>
     <module>modules/ctl</module>
     <module>modules/server</module>
+    <module>modules/training</module>
     <module>distribution</module>
     <module>modules/embedded</module>
     <module>modules/junit</module>
@@ -275,6 +276,11 @@
       <dependency>
         <groupId>dev.quoin</groupId>
         <artifactId>quoin-ctl</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
+        <artifactId>quoin-training</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -113,6 +113,18 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <!-- likewise: the program behind bin/make-cache -->
+      <artifactId>quoin-training</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
 
     <!-- Each of these goes to a folder of its own under plugins/, with those of its dependencies that lib/ does not hold. -->
     <dependency>

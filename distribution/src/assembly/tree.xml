@@ -213,6 +213,12 @@
       <outputDirectory>lib/ctl</outputDirectory>
     </file>
     <file>
+      <!-- In a folder of its own, so that it is on no node's module path. -->
+      <source>../modules/training/target/quoin-training-${project.version}.jar</source>
+      <outputDirectory>lib/training</outputDirectory>
+      <destName>quoin-training.jar</destName>
+    </file>
+    <file>
       <source>../.mvn/find-jdk.sh</source>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>

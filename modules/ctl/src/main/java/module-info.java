@@ -18,6 +18,8 @@ module dev.quoin.ctl {
     requires jdk.unsupported;
     requires org.jline;
 
+    exports dev.quoin.ctl;
+
     opens dev.quoin.ctl.context to
             com.google.gson;
 }

@@ -2,13 +2,11 @@ package dev.quoin.ctl;
 
 import dev.quoin.cli.command.CommandLine;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.rehearsal.Rehearsal;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.logging.LogManager;
 
 /** Starts {@code quoinctl}. */
@@ -24,12 +22,15 @@ public final class Main {
         System.setErr(new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.ISO_8859_1));
         // What a library would log is said in the tool's own words.
         LogManager.getLogManager().reset();
-        List<String> raw = RawArguments.of(words);
-        String program = System.getProperty("quoin.ctl.name", "quoinctl");
-        CommandLine line = new CommandLine(Commands.root(program), program, System.out, System.err);
-        int code = Boolean.getBoolean("quoin.ctl.rehearsal") ? Rehearsal.run(line::execute) : line.execute(raw);
+        int code = run(words);
         System.out.flush();
         Client.stopAll();
         Runtime.getRuntime().halt(code);
+    }
+
+    /** Runs one command line, and returns its exit code. */
+    public static int run(String... words) {
+        String program = System.getProperty("quoin.ctl.name", "quoinctl");
+        return new CommandLine(Commands.root(program), program, System.out, System.err).execute(RawArguments.of(words));
     }
 }

@@ -12,7 +12,6 @@ import dev.quoin.distribution.config.UsageException;
 import dev.quoin.distribution.node.ConfigCommand;
 import dev.quoin.distribution.node.LibraryPreload;
 import dev.quoin.distribution.node.NodeProcess;
-import dev.quoin.distribution.node.RehearsalCluster;
 import dev.quoin.distribution.node.StartSettings;
 import dev.quoin.distribution.plugin.PluginCatalog;
 import dev.quoin.distribution.plugin.PluginFolders;
@@ -63,8 +62,6 @@ public final class Main {
             return;
         }
         NodeProcess.run(settings, plugins);
-        RehearsalCluster.run(arguments, plugins);
-        System.exit(0);
     }
 
     /** Scripts look for a flag in what {@code etcd --help} prints, which is all of them. */

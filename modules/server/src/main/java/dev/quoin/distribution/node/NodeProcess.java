@@ -14,7 +14,6 @@ import dev.quoin.distribution.config.UsageException;
 import dev.quoin.distribution.data.DataDirectory;
 import dev.quoin.distribution.discovery.RegistryDiscovery;
 import dev.quoin.distribution.discovery.SrvDiscovery;
-import dev.quoin.distribution.host.MemoryTrimmer;
 import dev.quoin.distribution.log.Logging;
 import dev.quoin.distribution.plugin.PluginCatalog;
 import dev.quoin.distribution.plugin.PluginFolders;
@@ -31,15 +30,15 @@ import org.slf4j.LoggerFactory;
 public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
 
-    /** Set by bin/make-cache: start, serve what the rehearsal asks, and stop. */
-    static final boolean REHEARSAL = Boolean.getBoolean("quoin.rehearsal");
+    /** Set by the launcher where the JVM writes a file at its exit, as it does when it records for an AOT cache. */
+    private static final boolean ORDERLY_EXIT = Boolean.getBoolean("quoin.orderly-exit");
 
     private static final long REMOVED_GRACE_SECONDS = 1;
 
     private NodeProcess() {}
 
     /**
-     * Runs a node until the process is told to stop; then ends the process. A rehearsal returns instead.
+     * Runs a node until the process is told to stop; then ends the process.
      *
      * @throws ConfigException when the node cannot be started as configured, or its parts refuse to
      */
@@ -78,13 +77,10 @@ public final class NodeProcess {
             }
             throw e;
         }
-        if (REHEARSAL) {
-            return;
-        }
         if (removed) {
             System.exit(0);
         }
-        signal.obey(plugins.hasDropped());
+        signal.obey(ORDERLY_EXIT || plugins.hasDropped());
     }
 
     /** Only a member without data needs to know with whom its cluster begins. */
@@ -119,12 +115,6 @@ public final class NodeProcess {
             // A node that waits for its cluster must be stoppable too.
             awaitAny(ready, removed, signal.received());
             List<InetSocketAddress> addresses = ready.isDone() ? node.serve() : List.of();
-            if (REHEARSAL) {
-                Rehearsal.ask(addresses.getFirst());
-                // A quiet node does it soon after its start; the start cache is to hold the classes for it.
-                MemoryTrimmer.releaseNow();
-                return false;
-            }
             if (!addresses.isEmpty()) {
                 ServiceManager.ready();
             }

@@ -1,0 +1,49 @@
+package dev.quoin.training;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A process of the training, with the file that has its output. */
+record Child(String name, Process process, Path log) {
+    private static final int TERMINATED = 143;
+
+    String output() throws IOException {
+        return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+    }
+
+    /** Waits for a condition that needs the process alive. */
+    void await(String deed, Patience.Condition condition) throws IOException {
+        if (!Patience.await(Patience.LIMIT, () -> !process.isAlive() || condition.holds()) || !process.isAlive()) {
+            throw failure("did not " + deed);
+        }
+    }
+
+    void awaitSuccess() throws IOException {
+        awaitExit(0);
+    }
+
+    /** Stops it by SIGTERM, as an operator does. */
+    void stop() throws IOException {
+        process.destroy();
+        awaitExit(TERMINATED);
+    }
+
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    private void awaitExit(int expected) throws IOException {
+        if (!Patience.await(Patience.LIMIT, () -> !process.isAlive())) {
+            throw failure("did not end");
+        }
+        if (process.exitValue() != expected) {
+            throw failure("ended with code " + process.exitValue());
+        }
+    }
+
+    private IOException failure(String what) throws IOException {
+        return new IOException(output() + "make-cache: " + name + " " + what);
+    }
+}

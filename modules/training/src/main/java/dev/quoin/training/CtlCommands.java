@@ -1,0 +1,39 @@
+package dev.quoin.training;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The main class of quoinctl while it is recorded: common commands in one process, since Java cannot merge records. */
+public final class CtlCommands {
+    private static final List<String> COMMANDS = List.of(
+            "put a b",
+            "get a",
+            "get a --prefix --keys-only",
+            "get a -w json",
+            "get a -w fields",
+            "del a",
+            "member list",
+            "member list -w table",
+            "endpoint status -w table",
+            "endpoint health",
+            "lease list",
+            "alarm list",
+            "role list",
+            "user list",
+            "get --no-such-flag");
+
+    private CtlCommands() {}
+
+    /** Runs each command with the flags, which name the node of the training. */
+    public static void main(String[] flags) {
+        // The commands write, so they must never go to the default endpoint or a stored context.
+        if (flags.length > 0 && flags[0].startsWith("--endpoints=")) {
+            for (String command : COMMANDS) {
+                dev.quoin.ctl.Main.run(Stream.concat(Stream.of(command.split(" ")), Stream.of(flags))
+                        .toArray(String[]::new));
+            }
+        }
+        // The real entry, for the classes that begin and end a process.
+        dev.quoin.ctl.Main.main(new String[] {"help"});
+    }
+}

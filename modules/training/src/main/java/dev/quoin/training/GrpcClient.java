@@ -1,0 +1,112 @@
+package dev.quoin.training;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.method.MethodKind;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
+import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2MultiplexHandler;
+import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Calls gRPC methods on one connection, one after the other. It uses Netty's HTTP/2 client, which every distribution
+ * that serves gRPC has; grpc-java comes only with quoinctl.
+ */
+final class GrpcClient implements AutoCloseable {
+    private static final EventLoopGroup LOOP = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+
+    /** Most clients send headers in Huffman's code. Netty does so only from 512 bytes on. */
+    private static final String AGENT = "training".repeat(64);
+
+    private final Member member;
+    private final Channel connection;
+
+    GrpcClient(Member member) throws IOException {
+        this.member = member;
+        ChannelFuture connecting = new Bootstrap()
+                .group(LOOP)
+                .channel(NioSocketChannel.class)
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        channel.pipeline()
+                                .addLast(Http2FrameCodecBuilder.forClient().build())
+                                .addLast(new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()))
+                                .addLast(new GrpcAnswer.Silence());
+                    }
+                })
+                .connect(Member.HOST, member.port());
+        await(connecting);
+        connection = connecting.channel();
+    }
+
+    /** Repeats a call until it is answered: a busy machine causes elections and timeouts. */
+    ByteString call(EtcdMethods method, Message request) throws IOException {
+        List<ByteString> answers = new ArrayList<>();
+        member.child().await("answer " + method.path(), () -> {
+            attempt(method, request).ifPresent(answers::add);
+            return !answers.isEmpty();
+        });
+        return answers.getFirst();
+    }
+
+    /** Returns the answer, or none for a refusal. A stream is cancelled after its first answer. */
+    Optional<ByteString> attempt(EtcdMethods method, Message request) throws IOException {
+        boolean unary = method.kind() == MethodKind.UNARY;
+        GrpcAnswer answer = new GrpcAnswer(unary);
+        Http2Headers headers = new DefaultHttp2Headers()
+                .method("POST")
+                .scheme("http")
+                .path(method.path())
+                .authority(Member.HOST)
+                .add("content-type", "application/grpc")
+                .add("te", "trailers")
+                .add("user-agent", AGENT)
+                .add("grpc-timeout", "60S");
+        ByteBuf message = Unpooled.buffer()
+                .writeBoolean(false)
+                .writeInt(request.getSerializedSize())
+                .writeBytes(request.toByteArray());
+        Channel stream = await(
+                new Http2StreamChannelBootstrap(connection).handler(answer).open());
+        var _ = stream.write(new DefaultHttp2HeadersFrame(headers));
+        var _ = stream.writeAndFlush(new DefaultHttp2DataFrame(message, unary));
+        return await(answer.message());
+    }
+
+    private <T> T await(Future<T> step) throws IOException {
+        try {
+            return step.get(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException | InterruptedException e) {
+            throw new IOException(member.child().output() + "make-cache: a call over gRPC failed: " + e, e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        await(connection.close());
+    }
+}

@@ -1,0 +1,57 @@
+package dev.quoin.training;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The entry that {@code bin/make-cache} starts. */
+public final class Main {
+    private static final int FAILED = 1;
+    private static final int INTERRUPTED = 130;
+
+    /** Bounds the whole, since thousands of requests may each be slow and still within their own bound. */
+    private static final long LIMIT_MINUTES = 30;
+
+    private Main() {}
+
+    /** Makes the caches for the plugins that the flags choose. */
+    public static void main(String[] flags) throws IOException, InterruptedException {
+        Workspace work = new Workspace(Path.of(System.getProperty("quoin.home", ".")));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(work, INTERRUPTED, "")));
+        boolean peers = !System.getProperty("quoin.peer-transport", "").equals("none");
+        Future<Boolean> training = Executors.newSingleThreadExecutor().submit(() -> {
+            new Training(work, List.of(flags), System.getProperty("quoin.transport", "")).run(peers);
+            return true;
+        });
+        try {
+            training.get(LIMIT_MINUTES, TimeUnit.MINUTES);
+            end(work, 0, "");
+        } catch (ExecutionException e) {
+            end(
+                    work,
+                    FAILED,
+                    e.getCause() instanceof IOException cause ? String.valueOf(cause.getMessage()) : e.toString());
+        } catch (TimeoutException e) {
+            end(work, FAILED, "the training took more than " + LIMIT_MINUTES + " minutes");
+        }
+    }
+
+    /** The first caller decides the exit code: an interruption also makes the training fail. */
+    private static synchronized void end(Workspace work, int code, String reason) {
+        try {
+            work.close();
+        } catch (IOException e) {
+            System.err.println("make-cache: cannot clean up: " + e);
+        }
+        if (code == FAILED) {
+            System.err.println(reason);
+            System.err.println("make-cache: the node did not run; nodes start without an AOT cache");
+        }
+        Runtime.getRuntime().halt(code);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.quoin.training;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.MemberListResponse;
+import dev.quoin.protocol.rpc.MemberRemoveRequest;
+import dev.quoin.protocol.rpc.MoveLeaderRequest;
+import dev.quoin.protocol.rpc.StatusResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Changes the roles in a cluster by etcd's API. On a busy machine a request may time out and still take effect, so the
+ * state of the cluster decides when a change is done.
+ */
+record Roles(List<Member> members) {
+    /** An engine that cannot make a change refuses it at once, each time. */
+    private static final int ATTEMPTS = 40;
+
+    void makeLeader(Member next) throws IOException {
+        long id = id(next);
+        Message move = MoveLeaderRequest.newBuilder().setTargetID(id).build();
+        // Only the leader accepts it.
+        change(
+                members,
+                EtcdMethods.MAINTENANCE_MOVE_LEADER,
+                move,
+                () -> status(next).getLeader() == id);
+    }
+
+    void leaveAlone(Member last) throws IOException {
+        for (Member other : members) {
+            if (!other.equals(last)) {
+                long id = id(other);
+                Message remove = MemberRemoveRequest.newBuilder().setID(id).build();
+                change(List.of(last), EtcdMethods.MEMBER_REMOVE, remove, () -> !lists(last, id));
+                other.child().kill();
+            }
+        }
+    }
+
+    private static void change(List<Member> asked, EtcdMethods method, Message request, Patience.Condition done)
+            throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            for (Member member : asked) {
+                try (GrpcClient client = new GrpcClient(member)) {
+                    client.attempt(method, request);
+                }
+            }
+            if (Patience.await(Duration.ofMillis(250), done)) {
+                return;
+            }
+        }
+        throw new IOException("make-cache: " + method.path() + " had no effect");
+    }
+
+    private static long id(Member member) throws IOException {
+        return status(member).getHeader().getMemberId();
+    }
+
+    private static StatusResponse status(Member member) throws IOException {
+        return StatusResponse.parseFrom(ask(member, EtcdMethods.MAINTENANCE_STATUS));
+    }
+
+    private static boolean lists(Member member, long id) throws IOException {
+        return MemberListResponse.parseFrom(ask(member, EtcdMethods.MEMBER_LIST)).getMembersList().stream()
+                .anyMatch(listed -> listed.getID() == id);
+    }
+
+    private static ByteString ask(Member member, EtcdMethods method) throws IOException {
+        try (GrpcClient client = new GrpcClient(member)) {
+            return client.call(method, method.request());
+        }
+    }
+}

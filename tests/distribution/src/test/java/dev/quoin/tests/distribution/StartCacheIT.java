@@ -1,0 +1,61 @@
+package dev.quoin.tests.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The AOT caches of the build hold the classes of a start, and their training keeps away from a member's data. */
+class StartCacheIT {
+    /** Of thousands. Java caches a few classes never, and races decide on a few more. */
+    private static final int MOST_FROM_JARS = 10;
+
+    @TempDir
+    private Path folder;
+
+    private final Tree tree = Tree.built();
+
+    @Test
+    void nodeAndQuoinctlLoadNextToNothingFromJarsUntilTheFirstAnswer() throws Exception {
+        Path ofNode = folder.resolve("node.log");
+        Path ofClient = folder.resolve("quoinctl.log");
+        ProcessBuilder start = tree.command("--data-dir=" + folder.resolve("data"));
+        try (RunningNode node = RunningNode.start(loggingClasses(start, ofNode))) {
+            ProcessBuilder put =
+                    script("quoinctl", "--endpoints=" + node.address(), "--command-timeout=60s", "put", "a", "1");
+            assertThat(Outcome.of(loggingClasses(put, ofClient)).output()).isEqualTo("OK\n");
+        }
+        assertThat(fromJars(ofNode)).hasSizeLessThanOrEqualTo(MOST_FROM_JARS);
+        assertThat(fromJars(ofClient)).hasSizeLessThanOrEqualTo(MOST_FROM_JARS);
+    }
+
+    @Test
+    void aConfigurationFileIsRefused() throws Exception {
+        Path file = Files.writeString(folder.resolve("quoin.yaml"), "data-dir: " + folder.resolve("data"));
+        Outcome outcome = Outcome.of(script("make-cache", "--config-file=" + file));
+        assertThat(outcome.exitCode()).isEqualTo(1);
+        assertThat(outcome.errors()).contains(file.toString(), "choose plugins by flags");
+        assertThat(folder.resolve("data")).doesNotExist();
+    }
+
+    private ProcessBuilder script(String name, String... arguments) {
+        ProcessBuilder command = tree.command(arguments);
+        command.command().set(0, tree.home().resolve("bin").resolve(name).toString());
+        return command;
+    }
+
+    private static ProcessBuilder loggingClasses(ProcessBuilder command, Path log) {
+        command.environment().put("QUOIN_JAVA_OPTS", "-Xlog:class+load:file=" + log);
+        return command;
+    }
+
+    private static List<String> fromJars(Path log) throws IOException {
+        List<String> loaded = Files.readAllLines(log);
+        assertThat(loaded).anyMatch(line -> line.contains("dev.quoin.protocol.rpc.PutRequest"));
+        return loaded.stream().filter(line -> line.contains(".jar")).toList();
+    }
+}
