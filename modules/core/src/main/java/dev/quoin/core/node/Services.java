@@ -60,6 +60,8 @@ final class Services {
     private final WritePath writes;
     private final Authorizer authorizer;
     private final Readers readers;
+    /** A hash reads the whole store in one go. Among the readers, lists and counts would wait for it. */
+    private final Readers hasher;
 
     Services(
             NodeConfig config,
@@ -73,6 +75,7 @@ final class Services {
         this.log = log;
         Host host = environment.host();
         readers = parts.add(new Readers(host, config.options().requests().readerThreads()));
+        hasher = parts.add(new Readers(host, "hasher", 1));
         state = new LocalState(storage.store, storage.headers, storage.tuning);
         authorizer = new Authorizer(storage.auth.authentication, state.views(), log.reads);
         writes = new WritePath(log.quota, authorizer, log.proposer);
@@ -109,7 +112,13 @@ final class Services {
     private Pages forPeers(HealthPages health) {
         long cluster = config.member().identity().clusterId();
         PageHandler members = health.members(cluster);
-        PageHandler hashes = new RevisionHashPage(storage.store, readers, storage.hashCache, cluster);
+        PageHandler hashes = new RevisionHashPage(
+                storage.store,
+                hasher,
+                storage.hashCache,
+                cluster,
+                environment.host().clock(),
+                config.options().requests().timeout());
         return health.forPeers(members)
                 .or(new EtcdPages(environment.peers(), members))
                 .or(path -> path.equals("/members/hashkv") ? hashes : null);
@@ -189,7 +198,7 @@ final class Services {
         FullScanTimes times = new FullScanTimes(environment.host());
         long quota = config.options().store().quotaBytes();
         new StatusService(state, log.consensus, config.member(), quota).register(methods);
-        new HashService(state, readers, storage.hashCache, times).register(methods);
+        new HashService(state, hasher, storage.hashCache, times).register(methods);
         new MaintenanceService(state, readers, writes, times)
                 .register(methods, storage.compactor, defragmenter, log.upkeep, log.moves);
     }

@@ -20,8 +20,13 @@ public final class Readers implements AutoCloseable {
 
     /** Starts some threads. */
     public Readers(Host host, int threads) {
+        this(host, "reader", threads);
+    }
+
+    /** Starts some threads for a kind of read that must not hold up the others. */
+    public Readers(Host host, String name, int threads) {
         for (int i = 0; i < threads; i++) {
-            agents.add(host.startAgent("reader-" + i, INBOX, () -> {}));
+            agents.add(host.startAgent(name + "-" + i, INBOX, () -> {}));
         }
     }
 

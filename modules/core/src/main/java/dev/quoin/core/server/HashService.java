@@ -21,7 +21,7 @@ import dev.quoin.protocol.rpc.HashResponse;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
 
-/** The methods of the Maintenance service that hash all keys, on the threads of long reads. */
+/** The methods of the Maintenance service that hash all keys, on a thread apart from other reads. */
 public final class HashService {
     private final Store store;
     private final ResponseHeaders headers;
@@ -73,6 +73,9 @@ public final class HashService {
 
     private void onReader(Call call, Function<StoreView, MessageLite> answer) {
         boolean accepted = readers.offer(() -> {
+            if (call.isCancelled()) {
+                return;
+            }
             try (StoreView view = store.openView()) {
                 Answers.send(call, answer.apply(view));
             } catch (RuntimeException e) {

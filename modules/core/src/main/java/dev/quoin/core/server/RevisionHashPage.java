@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Page;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.PageRequest;
@@ -15,6 +16,7 @@ import dev.quoin.core.read.Readers;
 import dev.quoin.core.store.KeyHash;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -27,13 +29,21 @@ public final class RevisionHashPage implements PageHandler {
     private final Readers readers;
     private final HashCache hashes;
     private final String cluster;
+    private final Clock clock;
+    private final long timeoutNanos;
 
-    /** @param readers compute the hash, which reads the whole store */
-    public RevisionHashPage(Store store, Readers readers, HashCache hashes, long clusterId) {
+    /**
+     * @param readers compute the hash, which reads the whole store
+     * @param timeout after which an etcd gives a request up. It asks again, so work for such requests would pile up
+     */
+    public RevisionHashPage(
+            Store store, Readers readers, HashCache hashes, long clusterId, Clock clock, Duration timeout) {
         this.store = store;
         this.readers = readers;
         this.hashes = hashes;
         this.cluster = Long.toHexString(clusterId);
+        this.clock = clock;
+        this.timeoutNanos = timeout.toNanos();
     }
 
     @Override
@@ -64,12 +74,16 @@ public final class RevisionHashPage implements PageHandler {
             answer.accept(Page.error(400, "error unmarshalling request"));
             return;
         }
-        if (!readers.offer(() -> answer.accept(page(revision)))) {
+        long arrived = clock.nanoTime();
+        if (!readers.offer(() -> answer.accept(page(revision, arrived)))) {
             answer.accept(Page.error(500, "etcdserver: too many requests"));
         }
     }
 
-    private Page page(long revision) {
+    private Page page(long revision, long arrived) {
+        if (clock.nanoTime() - arrived > timeoutNanos) {
+            return Page.error(500, "etcdserver: request timed out");
+        }
         try (StoreView view = store.openView()) {
             KeyHash.Result hash = hashes.of(view, revision);
             JsonObject header = new JsonObject();

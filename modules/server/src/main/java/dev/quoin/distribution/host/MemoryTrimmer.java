@@ -73,7 +73,7 @@ public final class MemoryTrimmer implements AutoCloseable {
     }
 
     /** Gives back what can be given back now. */
-    public static void releaseNow() {
+    private static void releaseNow() {
         System.gc();
         NativeHeap.trim();
     }

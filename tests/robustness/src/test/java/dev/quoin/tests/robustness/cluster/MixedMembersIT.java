@@ -26,6 +26,9 @@ class MixedMembersIT {
     private static final int SECONDS = Integer.getInteger("quoin.mixedmembers.seconds", 8);
     private static final long SEED = Long.getLong("quoin.mixedmembers.seed", new Random().nextLong());
 
+    /** A comparison reads the whole history, which grows with the length of the run. */
+    private static final int CHECK_SECONDS = Math.clamp(SECONDS / 60, 5, 30);
+
     @TempDir
     Path folder;
 
@@ -46,7 +49,7 @@ class MixedMembersIT {
         try (Members members = Members.founders(folder, programs)
                         .each(spec -> spec.flag("--snapshot-count", Integer.toString(Faults.LOG_ENTRIES))
                                 .flag(peer.flag("--snapshot-catchup-entries"), Integer.toString(Faults.LOG_ENTRIES))
-                                .flag(peer.flag("--corrupt-check-time"), "5s"))
+                                .flag(peer.flag("--corrupt-check-time"), CHECK_SECONDS + "s"))
                         .start();
                 Load load = Load.on(members)) {
             Faults faults = new Faults(members, load, new Random(SEED));

@@ -1,0 +1,58 @@
+package dev.quoin.core.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.api.transport.Page;
+import dev.quoin.api.transport.PageRequest;
+import dev.quoin.core.corruption.HashCache;
+import dev.quoin.core.read.Readers;
+import dev.quoin.core.store.Store;
+import dev.quoin.core.store.Tables;
+import dev.quoin.testkit.host.SimHost;
+import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** An etcd that leads asks for hashes again and again, however long they take. */
+class RevisionHashPageTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(7);
+
+    private final SimHost host = SimHost.alone(1);
+    private final List<Page> answers = new ArrayList<>();
+
+    @Test
+    void noHashIsComputedForARequestThatWasGivenUp() {
+        MemoryBackendProvider provider = new MemoryBackendProvider();
+        Store store = Store.open(provider.open(
+                provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL)));
+        RevisionHashPage page =
+                new RevisionHashPage(store, new Readers(host, 1), new HashCache(), 1, host.clock(), TIMEOUT);
+        host.pause();
+        ask(page);
+        host.simulation().runFor(TIMEOUT.plusSeconds(1));
+        ask(page);
+        host.resume();
+        host.simulation().runUntilIdle();
+        assertThat(answers).extracting(Page::status).containsExactly(500, 200);
+    }
+
+    private void ask(RevisionHashPage page) {
+        PageRequest.Client client = new PageRequest.Client("", task -> {});
+        page.serve(
+                new PageRequest(
+                        "GET",
+                        "/members/hashkv",
+                        Map.of(),
+                        header -> null,
+                        Runnable::run,
+                        "{}".getBytes(UTF_8),
+                        client),
+                answers::add);
+    }
+}
