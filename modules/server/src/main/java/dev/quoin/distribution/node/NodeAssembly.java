@@ -126,11 +126,8 @@ final class NodeAssembly implements AutoCloseable {
                     new ClientTransports(settings, options.urls(), clientContext(), providers.transports());
             clients.shareWith(peers, node.peerPages());
             transports = clients.open(opened);
-            if (around instanceof OwnProcess) {
-                KnobSettings.ofProcess().requireAllAsked();
-                if (tuning.trimMemory()) {
-                    opened.add(MemoryTrimmer.watch(host));
-                }
+            if (around instanceof OwnProcess && tuning.trimMemory()) {
+                opened.add(MemoryTrimmer.watch(host));
             }
         } catch (RuntimeException | Error e) {
             opened.close();
@@ -149,6 +146,10 @@ final class NodeAssembly implements AutoCloseable {
         try {
             assembly.requireSound();
             assembly.node.start();
+            if (around instanceof OwnProcess) {
+                // Not sooner, because the engines read theirs as they start.
+                KnobSettings.ofProcess().requireAllAsked();
+            }
         } catch (RuntimeException e) {
             assembly.opened.close();
             throw e;
