@@ -70,6 +70,8 @@ record Founding(Workspace work, List<String> flags) {
                 "--initial-cluster=m0=%s,m1=%s,m2=%s"
                         .formatted(ports.stream().map(Member::url).toArray()),
                 "--initial-cluster-token=" + token,
+                // Favours the recorded member in the election: only the first leader sets the cluster's version.
+                "--election-timeout=" + (index == 0 ? 1000 : 20_000),
                 // Members are removed sooner after the start than this check allows.
                 "--strict-reconfig-check=false");
     }

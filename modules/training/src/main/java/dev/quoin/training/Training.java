@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The course of a training. The recorded node founds a cluster of three, follows, leads, and is left alone: one process
+ * The course of a training. The recorded node founds a cluster of three, leads, follows, and is left alone: one process
  * has to play every role, because Java cannot merge records. Protocols that the node does not serve are left out.
  *
  * @param flags those that choose plugins
@@ -54,13 +54,12 @@ record Training(Workspace work, List<String> flags, String transports) {
         Member recorded = members.getFirst();
         Member other = members.get(1);
         Roles roles = new Roles(members);
-        // Whoever won the first election, the recorded member then has both campaigned and voted.
-        roles.makeLeader(recorded);
-        roles.makeLeader(other);
-        GrpcRequests.ask(recorded, ROUNDS);
         roles.makeLeader(recorded);
         GrpcRequests.ask(recorded, ROUNDS / 2);
         GrpcRequests.ask(other, ROUNDS / 2);
+        roles.makeLeader(other);
+        GrpcRequests.ask(recorded, ROUNDS);
+        roles.makeLeader(recorded);
         roles.leaveAlone(recorded);
     }
 

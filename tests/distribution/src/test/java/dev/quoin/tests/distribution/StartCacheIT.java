@@ -56,6 +56,6 @@ class StartCacheIT {
     private static List<String> fromJars(Path log) throws IOException {
         List<String> loaded = Files.readAllLines(log);
         assertThat(loaded).anyMatch(line -> line.contains("dev.quoin.protocol.rpc.PutRequest"));
-        return loaded.stream().filter(line -> line.contains(".jar")).toList();
+        return loaded.stream().filter(line -> line.endsWith(".jar")).toList();
     }
 }
