@@ -4,6 +4,7 @@ import dev.quoin.core.store.KeyHash;
 import dev.quoin.core.store.StoreView;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,14 +21,15 @@ public final class HashCache {
      * The hash at a revision.
      *
      * @param asked the revision, 0 for the present
+     * @param stop is asked again and again, and ends the work with {@link KeyHash.Interrupted}
      * @throws dev.quoin.core.answer.RequestException when it is compacted or in the future
      */
-    public KeyHash.Result of(StoreView view, long asked) {
+    public KeyHash.Result of(StoreView view, long asked, BooleanSupplier stop) {
         KeyHash.Result former = asked > 0 && asked == view.compacted() ? find(asked) : null;
         if (former != null) {
             return former;
         }
-        KeyHash.Result computed = KeyHash.of(view, asked);
+        KeyHash.Result computed = KeyHash.of(view, asked, stop);
         keep(computed);
         return computed;
     }

@@ -18,6 +18,8 @@ public final class Readers implements AutoCloseable {
     /** Reads that were accepted and have not begun. */
     private final AtomicInteger waiting = new AtomicInteger();
 
+    private volatile boolean closing;
+
     /** Starts some threads. */
     public Readers(Host host, int threads) {
         this(host, "reader", threads);
@@ -56,8 +58,14 @@ public final class Readers implements AutoCloseable {
         return waiting.get() > 0;
     }
 
+    /** Returns true once the node waits for these threads to end. A read without slices has to ask. */
+    public boolean isClosing() {
+        return closing;
+    }
+
     @Override
     public void close() {
+        closing = true;
         agents.forEach(Agent::close);
     }
 }

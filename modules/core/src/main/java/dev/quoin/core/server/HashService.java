@@ -19,6 +19,7 @@ import dev.quoin.protocol.rpc.HashKVResponse;
 import dev.quoin.protocol.rpc.HashRequest;
 import dev.quoin.protocol.rpc.HashResponse;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The methods of the Maintenance service that hash all keys, on a thread apart from other reads. */
@@ -45,11 +46,11 @@ public final class HashService {
     /** Reads the whole store, so it is done on a reader's thread. */
     private void hashKv(Call call, Caller caller, ByteBuffer message) {
         HashKVRequest request = Decoding.parse(() -> HashKVRequest.parseFrom(message));
-        onReader(call, view -> hashKv(view, request.getRevision()));
+        onReader(call, view -> hashKv(view, request.getRevision(), unwanted(call)));
     }
 
-    private HashKVResponse hashKv(StoreView view, long revision) {
-        KeyHash.Result hash = times.revisionHash(() -> hashes.of(view, revision));
+    private HashKVResponse hashKv(StoreView view, long revision, BooleanSupplier stop) {
+        KeyHash.Result hash = times.revisionHash(() -> hashes.of(view, revision, stop));
         return HashKVResponse.newBuilder()
                 .setHeader(headers.message(view.revision()))
                 .setHash(hash.hash())
@@ -67,17 +68,21 @@ public final class HashService {
                 call,
                 view -> HashResponse.newBuilder()
                         .setHeader(headers.message(view.revision()))
-                        .setHash(times.hash(() -> KeyHash.of(view, 0)).hash())
+                        .setHash(times.hash(() -> KeyHash.of(view, 0, unwanted(call)))
+                                .hash())
                         .build());
+    }
+
+    private BooleanSupplier unwanted(Call call) {
+        return () -> call.isCancelled() || readers.isClosing();
     }
 
     private void onReader(Call call, Function<StoreView, MessageLite> answer) {
         boolean accepted = readers.offer(() -> {
-            if (call.isCancelled()) {
-                return;
-            }
             try (StoreView view = store.openView()) {
                 Answers.send(call, answer.apply(view));
+            } catch (KeyHash.Interrupted e) {
+                Answers.fail(call, EtcdError.STOPPED);
             } catch (RuntimeException e) {
                 Answers.fail(call, e);
             }

@@ -16,8 +16,10 @@ import dev.quoin.core.read.Readers;
 import dev.quoin.core.store.KeyHash;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.protocol.error.EtcdError;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** etcd's page {@code /members/hashkv} of the port of members, by which an etcd that leads compares this member. */
@@ -81,11 +83,9 @@ public final class RevisionHashPage implements PageHandler {
     }
 
     private Page page(long revision, long arrived) {
-        if (clock.nanoTime() - arrived > timeoutNanos) {
-            return Page.error(500, "etcdserver: request timed out");
-        }
+        BooleanSupplier stop = () -> readers.isClosing() || clock.nanoTime() - arrived > timeoutNanos;
         try (StoreView view = store.openView()) {
-            KeyHash.Result hash = hashes.of(view, revision);
+            KeyHash.Result hash = hashes.of(view, revision, stop);
             JsonObject header = new JsonObject();
             header.addProperty("revision", view.revision());
             JsonObject json = new JsonObject();
@@ -94,6 +94,8 @@ public final class RevisionHashPage implements PageHandler {
             json.addProperty("compact_revision", hash.compacted());
             json.addProperty("hash_revision", hash.revision());
             return Page.of(200, "application/json", Map.of(CLUSTER, cluster), json.toString());
+        } catch (KeyHash.Interrupted e) {
+            return Page.error(500, (readers.isClosing() ? EtcdError.STOPPED : EtcdError.TIMEOUT).text());
         } catch (RequestException e) {
             // An etcd knows by these words what to make of it.
             return Page.error(400, e.error().text().replace("etcdserver: ", ""));

@@ -70,6 +70,9 @@ public final class KeyHash {
      * @throws Interrupted when it was
      */
     public static Result of(StoreView view, long asked, BooleanSupplier stop) {
+        if (stop.getAsBoolean()) {
+            throw new Interrupted();
+        }
         if (asked < 0) {
             // Nothing lies there; etcd says so too.
             CRC32C nothing = new CRC32C();
@@ -84,6 +87,7 @@ public final class KeyHash {
     private void addAll() {
         crc.update(BUCKET);
         try (Cursor rows = view.backend().sweep(Tables.LOG, null, LogRow.lowerBound(revision + 1))) {
+            long revisions = 0;
             boolean on = rows.first();
             while (on) {
                 long current = LogRow.revision(rows.key());
@@ -93,7 +97,7 @@ public final class KeyHash {
                     on = rows.next();
                 }
                 addRevision(sameRevision);
-                if (current % REVISIONS_A_LOOK == 0 && stop.getAsBoolean()) {
+                if (++revisions % REVISIONS_A_LOOK == 0 && stop.getAsBoolean()) {
                     throw new Interrupted();
                 }
             }
@@ -131,7 +135,7 @@ public final class KeyHash {
         if (row.deletion()) {
             return KvRecord.encodeTombstone(row.key(), 0);
         }
-        ByteBuffer found = view.at(row.key(), row.revision());
+        ByteBuffer found = view.madeAt(row.key(), row.revision());
         if (found == null) {
             throw new IllegalStateException(
                     "the log names revision " + row.revision() + " of a key that has no such version");

@@ -80,6 +80,17 @@ public class StoreView implements AutoCloseable {
         return atRevision >= revision() ? null : past(key, atRevision);
     }
 
+    /**
+     * Returns the version that a revision made of a key. Its row is known, so this needs no cursor as {@link #at} does.
+     */
+    @Nullable
+    ByteBuffer madeAt(byte[] key, long modRevision) {
+        ByteBuffer head = head(key);
+        return head != null && probe.read(head).modRevision() == modRevision
+                ? head
+                : view.get(Tables.HISTORY, HistoryKey.of(key, modRevision));
+    }
+
     private @Nullable ByteBuffer past(byte[] key, long atRevision) {
         byte[] bound = HistoryKey.lowerBound(key);
         try (Cursor rows = view.cursor(Tables.HISTORY, bound, HistoryKey.of(key, 0))) {

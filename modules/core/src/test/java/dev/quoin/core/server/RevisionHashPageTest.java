@@ -26,13 +26,25 @@ class RevisionHashPageTest {
     private final SimHost host = SimHost.alone(1);
     private final List<Page> answers = new ArrayList<>();
 
-    @Test
-    void noHashIsComputedForARequestThatWasGivenUp() {
+    private final Readers readers = new Readers(host, 1);
+
+    private RevisionHashPage page() {
         MemoryBackendProvider provider = new MemoryBackendProvider();
         Store store = Store.open(provider.open(
                 provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL)));
-        RevisionHashPage page =
-                new RevisionHashPage(store, new Readers(host, 1), new HashCache(), 1, host.clock(), TIMEOUT);
+        return new RevisionHashPage(store, readers, new HashCache(), 1, host.clock(), TIMEOUT);
+    }
+
+    @Test
+    void aNodeThatEndsWaitsForNoHash() {
+        ask(page());
+        readers.close();
+        assertThat(answers).extracting(Page::status).containsExactly(500);
+    }
+
+    @Test
+    void noHashIsComputedForARequestThatWasGivenUp() {
+        RevisionHashPage page = page();
         host.pause();
         ask(page);
         host.simulation().runFor(TIMEOUT.plusSeconds(1));
