@@ -34,11 +34,12 @@ class StartCacheIT {
     }
 
     @Test
-    void aConfigurationFileIsRefused() throws Exception {
-        Path file = Files.writeString(folder.resolve("quoin.yaml"), "data-dir: " + folder.resolve("data"));
+    void aConfigurationFileChoosesPluginsAndNothingElse() throws Exception {
+        String settings = "backend: 'nosuch'\r\nheartbeat-interval: soon\r\ndata-dir: " + folder.resolve("data");
+        Path file = Files.writeString(folder.resolve("quoin.yaml"), settings);
         Outcome outcome = Outcome.of(script("make-cache", "--config-file=" + file));
         assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(outcome.errors()).contains(file.toString(), "choose plugins by flags");
+        assertThat(outcome.errors()).contains("unknown backend \"nosuch\"").doesNotContain("soon");
         assertThat(folder.resolve("data")).doesNotExist();
     }
 
