@@ -142,6 +142,8 @@
     <!-- A test is chosen by its name, and most modules on the way to it have none of that name. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <!-- A guard against a hang, in seconds for a module; 0 lifts it for a long run. -->
+    <failsafe.timeout>1800</failsafe.timeout>
     <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
   </properties>
 
@@ -752,7 +754,7 @@
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
             </systemPropertyVariables>
-            <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${failsafe.timeout}</forkedProcessTimeoutInSeconds>
           </configuration>
           <executions>
             <execution>

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 
 /** Waits for a condition that only asking can find out. */
 final class Eventually {
-    /** Longer than anything that is waited for takes on a slow machine. */
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** Longer than any wait on a slow machine. Long runs raise it, because their snapshots grow. */
+    static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("quoin.cluster.patience", 60));
 
     private static final long PAUSE_NANOS = 20_000_000;
 

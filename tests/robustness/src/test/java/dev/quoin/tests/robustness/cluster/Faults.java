@@ -135,7 +135,7 @@ final class Faults {
 
     private void start(List<Member> victims) {
         victims.forEach(Member::launch);
-        victims.forEach(Member::awaitReady);
+        victims.forEach(victim -> victim.awaitReady(Eventually.PATIENCE));
         victims.forEach(this::countSnapshot);
     }
 
