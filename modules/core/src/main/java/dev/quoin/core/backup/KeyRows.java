@@ -2,7 +2,6 @@ package dev.quoin.core.backup;
 
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.StorageException;
-import dev.quoin.core.store.HistoryKey;
 import dev.quoin.core.store.KvRecord;
 import dev.quoin.core.store.LogRow;
 import dev.quoin.core.store.StoreView;
@@ -17,7 +16,7 @@ import java.util.List;
 final class KeyRows implements Rows {
     private final StoreView view;
     private final Cursor journal;
-    private final KvRecord probe = new KvRecord();
+
     private final List<Change> changes = new ArrayList<>();
     private boolean begun;
     private boolean on;
@@ -80,17 +79,13 @@ final class KeyRows implements Rows {
     }
 
     private ByteBuffer version(LogRow row) {
-        ByteBuffer head = view.head(row.key());
-        if (head != null && probe.read(head).modRevision() == row.revision()) {
-            return head;
-        }
-        ByteBuffer past = view.backend().get(Tables.HISTORY, HistoryKey.of(row.key(), row.revision()));
-        if (past == null || !past.hasRemaining()) {
+        ByteBuffer found = view.madeAt(row.key(), row.revision());
+        if (found == null || !found.hasRemaining()) {
             throw new StorageException(
                     StorageException.Kind.CORRUPT,
                     "table log names revision " + row.revision() + " of a key that has no such version");
         }
-        return past;
+        return found;
     }
 
     @Override

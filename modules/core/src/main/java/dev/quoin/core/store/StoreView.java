@@ -83,8 +83,7 @@ public class StoreView implements AutoCloseable {
     /**
      * Returns the version that a revision made of a key. Its row is known, so this needs no cursor as {@link #at} does.
      */
-    @Nullable
-    ByteBuffer madeAt(byte[] key, long modRevision) {
+    public @Nullable ByteBuffer madeAt(byte[] key, long modRevision) {
         ByteBuffer head = head(key);
         return head != null && probe.read(head).modRevision() == modRevision
                 ? head
