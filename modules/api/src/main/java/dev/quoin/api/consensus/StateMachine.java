@@ -61,13 +61,15 @@ public interface StateMachine {
     }
 
     /**
-     * Returns a command as members that are etcds read it. One that an earlier etcd has written would end a later one.
+     * Returns a command as a member that is an etcd reads it. One that an earlier etcd has written would end a later
+     * one.
      *
      * <p>Thread: any. Blocks: no.
      *
+     * @param member the id of the etcd that gets the command
      * @return the same array where nothing changes
      */
-    default byte[] commandForEtcd(byte[] command) {
+    default byte[] commandForEtcd(byte[] command, long member) {
         return command;
     }
 

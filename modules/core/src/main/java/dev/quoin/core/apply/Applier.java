@@ -198,12 +198,12 @@ public final class Applier implements StateMachine {
     }
 
     /**
-     * An etcd of 3.5 waits for its requests to come back as it wrote them, and one of 3.7 ends itself at them. They are
-     * never members at once.
+     * An etcd of 3.5 waits for its requests to come back as it wrote them, and one of 3.7 ends itself at them. The
+     * cluster's version alone does not tell them apart: an etcd of 3.5 may come back after Quoins have raised it.
      */
     @Override
-    public byte[] commandForEtcd(byte[] command) {
-        if (!LoggedRequests.isFormer(command)) {
+    public byte[] commandForEtcd(byte[] command, long member) {
+        if (!LoggedRequests.isFormer(command) || LoggedRequests.publishes(command, member)) {
             return command;
         }
         try (StoreView view = store.openView()) {

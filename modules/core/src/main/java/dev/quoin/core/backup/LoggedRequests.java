@@ -2,6 +2,7 @@ package dev.quoin.core.backup;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.protocol.internal.InternalRaftRequest;
 
 /**
  * Requests of the log as the state machine reads them. An etcd before 3.6 that is a member writes some in the form of
@@ -19,6 +20,17 @@ public final class LoggedRequests {
     /** Whether it is a request of version 2. */
     public static boolean isFormer(byte[] command) {
         return command[0] == ID || command[0] == METHOD;
+    }
+
+    /** Returns true for the request by which a member tells its name and its client URLs. */
+    public static boolean publishes(byte[] command, long member) {
+        try {
+            InternalRaftRequest request = InternalRaftRequest.parseFrom(modern(command));
+            return request.hasClusterMemberAttrSet()
+                    && request.getClusterMemberAttrSet().getMemberID() == member;
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("a request of the log cannot be decoded", e);
+        }
     }
 
     /** A request of version 3, which nearly all are already. */

@@ -82,7 +82,7 @@ public interface EtcdLanguageCases extends EngineCases {
         cluster.simulation()
                 .runUntil(
                         "the command in another form",
-                        () -> SimCluster.commandsOf(etcd).contains(RecordingMachine.FOR_ETCD + "one"),
+                        () -> SimCluster.commandsOf(etcd).contains(RecordingMachine.FOR_ETCD + etcd.id() + " one"),
                         SimCluster.PATIENCE);
         assertThat(SimCluster.commandsOf(leader)).contains(RecordingMachine.FORMER + "one");
     }

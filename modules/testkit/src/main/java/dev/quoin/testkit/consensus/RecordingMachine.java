@@ -150,10 +150,10 @@ public final class RecordingMachine implements StateMachine {
     }
 
     @Override
-    public byte[] commandForEtcd(byte[] command) {
+    public byte[] commandForEtcd(byte[] command, long member) {
         String text = new String(command, StandardCharsets.UTF_8);
         return text.startsWith(FORMER)
-                ? (FOR_ETCD + text.substring(FORMER.length())).getBytes(StandardCharsets.UTF_8)
+                ? (FOR_ETCD + member + " " + text.substring(FORMER.length())).getBytes(StandardCharsets.UTF_8)
                 : command;
     }
 

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,7 @@ final class PeerLinks implements PeerHandler {
     private final Intake<Received> messages;
     private final LongConsumer unreachable;
     private final SnapshotInbox snapshots;
-    private final UnaryOperator<Entry> entriesForEtcd;
+    private final LongFunction<UnaryOperator<Entry>> entriesForEtcd;
     private final AtomicLong numbers;
     private final Set<Long> complainedOf = ConcurrentHashMap.newKeySet();
 
@@ -55,7 +56,7 @@ final class PeerLinks implements PeerHandler {
      * @param messages takes the messages of others; when it is full they are dropped, as if they had been lost on the
      *     way
      * @param unreachable is told which member cannot be reached; called by any thread
-     * @param entriesForEtcd makes entries such as an etcd reads them
+     * @param entriesForEtcd makes entries such as the etcd with an id reads them
      * @param firstNumber of the proposals that are passed on; random, so that no other member or later life uses it
      */
     PeerLinks(
@@ -64,7 +65,7 @@ final class PeerLinks implements PeerHandler {
             Intake<Received> messages,
             LongConsumer unreachable,
             SnapshotInbox snapshots,
-            UnaryOperator<Entry> entriesForEtcd,
+            LongFunction<UnaryOperator<Entry>> entriesForEtcd,
             long firstNumber) {
         this.entriesForEtcd = entriesForEtcd;
         this.numbers = new AtomicLong(firstNumber);
@@ -80,7 +81,7 @@ final class PeerLinks implements PeerHandler {
         MessageType type = message.type();
         Lane lane = type == MessageType.APPEND || type == MessageType.PROPOSE ? Lane.BULK : Lane.URGENT;
         if (transport.language(message.to()) == PeerLanguage.ETCD) {
-            List<byte[]> encoded = EtcdCodec.encode(message, entriesForEtcd, Entry.NO_DATA);
+            List<byte[]> encoded = EtcdCodec.encode(message, entriesForEtcd.apply(message.to()), Entry.NO_DATA);
             return transport.send(message.to(), lane, PeerLanguage.ETCD, encoded);
         }
         return transport.send(message.to(), lane, PeerCodec.encode(message, numbers.getAndIncrement()));

@@ -116,7 +116,7 @@ final class RaftThreads {
                 messages,
                 this::unreachable,
                 (message, encoded) -> spool.receive(message, encoded, this::arrived),
-                entry -> Memberships.forEtcd(entry, context.stateMachine()),
+                member -> entry -> Memberships.forEtcd(entry, member, context.stateMachine()),
                 host.random("raft-peers").nextLong());
         writer = new LogWriter(host, log, ownId, links::send, this::written);
         applier = new EntryFeeder(context.stateMachine(), this::applied);

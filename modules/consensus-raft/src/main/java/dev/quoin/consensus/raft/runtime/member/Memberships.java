@@ -79,9 +79,9 @@ public final class Memberships {
     }
 
     /** An entry such as an etcd reads it: with commands, and contexts of changes, in its own form. */
-    public static Entry forEtcd(Entry entry, StateMachine machine) {
+    public static Entry forEtcd(Entry entry, long member, StateMachine machine) {
         if (entry.type() == EntryType.NORMAL && entry.data().length > 0) {
-            byte[] command = machine.commandForEtcd(entry.data());
+            byte[] command = machine.commandForEtcd(entry.data(), member);
             return command == entry.data() ? entry : Entry.proposal(command).at(entry.term(), entry.index());
         }
         if (entry.type() != EntryType.CONF_CHANGE) {
