@@ -58,14 +58,14 @@ final class EtcdPeerRpcs {
                             transport,
                             peer,
                             PeerRequest.post("/leases", PROTOBUF, request),
-                            page -> page.status() == NOT_FOUND ? noLease(request) : ok(page).body(),
+                            page -> lacksLease(page) ? noLease(request) : ok(page).body(),
                             done);
                 case "lease-time-to-live" ->
                     ask(
                             transport,
                             peer,
                             PeerRequest.post("/leases/internal", PROTOBUF, EtcdWrapped.of(request)),
-                            page -> page.status() == NOT_FOUND ? noTime(request) : EtcdWrapped.in(ok(page).body()),
+                            page -> lacksLease(page) ? noTime(request) : EtcdWrapped.in(ok(page).body()),
                             done);
                 case "member-promote" -> {
                     MemberPromoteRequest asked = MemberPromoteRequest.parseFrom(request);
@@ -137,6 +137,11 @@ final class EtcdPeerRpcs {
             throw new ClusterException(reason, response.status() + " " + text(response));
         }
         return response;
+    }
+
+    /** A server without the page answers with the same status, and says nothing of the lease by it. */
+    private static boolean lacksLease(PeerResponse response) {
+        return response.status() == NOT_FOUND && text(response).contains("lease not found");
     }
 
     private static byte[] members(PeerResponse response) {

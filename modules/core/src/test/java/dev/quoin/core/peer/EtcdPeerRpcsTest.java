@@ -98,6 +98,13 @@ class EtcdPeerRpcsTest {
     }
 
     @Test
+    void aMissingPageIsNoMissingLease() {
+        servePage(404, "", "404 page not found");
+        assertThat(ask("lease-keep-alive", new byte[0]).failure()).isEqualTo(Reason.IO);
+        assertThat(ask("lease-time-to-live", new byte[0]).failure()).isEqualTo(Reason.IO);
+    }
+
+    @Test
     void theTimeLeftIsTold() throws Exception {
         servePages();
         leader.answer("lease-time-to-live", (request, answer) -> {

@@ -41,8 +41,15 @@ public final class EtcdClient {
     private final EventLoop loop;
     private final int maxBytes;
     private final long limitNanos;
-    private final Map<URI, Deque<HttpLink>> idle = new HashMap<>();
+    private final Map<Pool, Deque<HttpLink>> idle = new HashMap<>();
     private int underWay;
+
+    /** A Quoin in the place of an etcd serves either consensus or pages on a connection, as its first request asks. */
+    private record Pool(URI url, boolean consensus) {
+        Pool(URI url, PeerRequest request) {
+            this(url, request.path().startsWith("/raft"));
+        }
+    }
 
     /**
      * For a member, or for one that is not known yet.
@@ -90,7 +97,7 @@ public final class EtcdClient {
                         new ClusterException(cause.reason(), "cannot ask " + url + ": " + cause.getMessage(), cause));
             }
         };
-        HttpLink known = known(url);
+        HttpLink known = known(new Pool(url, request));
         if (known != null) {
             known.ask(encode(url, request), limitNanos, counted);
         } else {
@@ -98,8 +105,8 @@ public final class EtcdClient {
         }
     }
 
-    private @Nullable HttpLink known(URI url) {
-        Deque<HttpLink> links = idle.getOrDefault(url, new ArrayDeque<>());
+    private @Nullable HttpLink known(Pool pool) {
+        Deque<HttpLink> links = idle.getOrDefault(pool, new ArrayDeque<>());
         for (HttpLink link = links.poll(); link != null; link = links.poll()) {
             if (link.isUsable()) {
                 return link;
@@ -109,7 +116,7 @@ public final class EtcdClient {
     }
 
     private void dial(URI url, PeerRequest request, Completion<PeerResponse> done) {
-        HttpLink link = new HttpLink(free -> keep(url, free));
+        HttpLink link = new HttpLink(free -> keep(new Pool(url, request), free));
         Future<Channel> dialled = dialler.dial(url, loop, HTTP, channel -> link.install(channel, maxBytes));
         dialled.addListener(result -> {
             if (result.isSuccess()) {
@@ -120,8 +127,8 @@ public final class EtcdClient {
         });
     }
 
-    private void keep(URI url, HttpLink free) {
-        Deque<HttpLink> links = idle.computeIfAbsent(url, any -> new ArrayDeque<>());
+    private void keep(Pool pool, HttpLink free) {
+        Deque<HttpLink> links = idle.computeIfAbsent(pool, any -> new ArrayDeque<>());
         if (links.size() < MAX_IDLE) {
             links.add(free);
         }

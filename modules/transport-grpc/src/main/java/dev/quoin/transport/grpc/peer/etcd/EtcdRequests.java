@@ -100,8 +100,11 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
             answer(channel, 200, "{\"OK\":true,\"Now\":\"" + Instant.now() + "\"}", false);
         } else if (!get && (path.equals(MESSAGE) || path.equals(SNAPSHOT))) {
             message(channel, head, path.equals(SNAPSHOT));
-        } else {
+        } else if (path.startsWith(MESSAGE)) {
             answer(channel, 404, "404 page not found", false);
+        } else {
+            // Pages need a connection of their own. An etcd would take 404 for the end of a lease.
+            answer(channel, 421, "Misdirected Request", true);
         }
     }
 

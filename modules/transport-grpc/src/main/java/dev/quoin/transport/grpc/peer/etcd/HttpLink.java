@@ -91,6 +91,10 @@ final class HttpLink extends SimpleChannelInboundHandler<FullHttpResponse> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) {
+        if (response.decoderResult().isFailure()) {
+            end(Reason.IO, "the answer is cut off, or is not HTTP");
+            return;
+        }
         Map<String, String> headers = new HashMap<>();
         response.headers().forEach(header -> headers.put(header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
         PeerResponse answer =
