@@ -87,6 +87,8 @@ public final class MigrateClusterCommand {
         long end = System.nanoTime() + patience.toNanos();
         String told = "";
         while (true) {
+            // The operator acts on the lines so far.
+            run.out().flush();
             Survey survey = before.again(run);
             boolean done =
                     survey.members().stream().anyMatch(seen -> seen.member().getID() == member && seen.isA(wanted));
