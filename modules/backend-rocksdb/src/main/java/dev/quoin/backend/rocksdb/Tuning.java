@@ -3,7 +3,7 @@ package dev.quoin.backend.rocksdb;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; docs/benchmarks.md has the measured gains.
+ * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
  *
  * @param directScan scans use {@link DirectScan}. A list costs less; it leans on the inside of one version of RocksDB
  */

@@ -3,7 +3,7 @@ package dev.quoin.core.tuning;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; docs/benchmarks.md has the measured gains.
+ * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
  *
  * @param knownBlocks blocks of counted keys in memory, enough for ten million keys. The put of a new key searches less;
  *     they take a mebibyte

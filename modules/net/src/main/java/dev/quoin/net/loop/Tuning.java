@@ -3,7 +3,7 @@ package dev.quoin.net.loop;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; docs/benchmarks.md has the measured gains.
+ * The tricks for speed of this module. Zero or false switches one off; AbuseIT is the load that they are for.
  *
  * @param newcomerShare handshakes and greetings get one in so many parts of a processor's time. Connected clients wait
  *     less; many new ones connect more slowly

@@ -3,7 +3,7 @@ package dev.quoin.distribution.host;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; docs/benchmarks.md has the measured gains.
+ * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
  *
  * @param yieldMicros threads yield around their sleep while a yield takes less than this. Batches grow under load; a
  *     single client pays for the calls

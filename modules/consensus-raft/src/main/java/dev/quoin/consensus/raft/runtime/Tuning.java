@@ -3,7 +3,7 @@ package dev.quoin.consensus.raft.runtime;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; docs/benchmarks.md has the measured gains.
+ * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
  *
  * @param writeWindowBytes writes in flight while somebody reads. Reads wait less; there are fewer writes
  * @param spareMessages a commit index needs no answer, and the question of a follower confirms the leader of three.

@@ -3,7 +3,7 @@ package dev.quoin.transport.grpc.client;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; docs/benchmarks.md has the measured gains.
+ * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
  *
  * @param keptPieces pieces of memory that stay for the next large answer. A list maps and zeroes less; up to 64 MiB
  *     stay for some seconds
