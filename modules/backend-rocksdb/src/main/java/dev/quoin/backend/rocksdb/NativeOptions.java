@@ -124,7 +124,7 @@ final class NativeOptions {
                 .setMaxBytesForLevelBase(config.fileSize() * 4);
     }
 
-    /** What was just flushed is soon written again by a compaction, so it is not worth compressing. */
+    /** A compaction soon writes flushed files again, so they are not worth compressing. */
     private static List<CompressionType> compression(CompressionType chosen) {
         List<CompressionType> levels = new ArrayList<>(Collections.nCopies(LEVELS, chosen));
         levels.set(0, CompressionType.NO_COMPRESSION);
