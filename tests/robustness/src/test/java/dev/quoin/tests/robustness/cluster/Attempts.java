@@ -20,7 +20,7 @@ record Attempts(Client client, Gaps gaps) {
             return Optional.of(answer);
         } catch (StatusRuntimeException e) {
             client.forget(member);
-            if (member.isUp()) {
+            if (member.isUpSince(begun)) {
                 gaps.failed(member.name(), MemberClient.told(e), begun);
             }
             return Optional.empty();

@@ -1,7 +1,6 @@
 package dev.quoin.tests.robustness.cluster;
 
 import dev.quoin.tests.robustness.StoppedProcess;
-import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -144,18 +143,9 @@ final class Faults {
         long now = members.up().getFirst().revision();
         victims.forEach(victim -> {
             Eventually.until(victim + " catches up", () -> victim.revision() >= now);
-            Eventually.until(victim + " reaches the leader", () -> reachesLeader(victim));
+            // In the language of etcd a member hears the others on connections of its own, and speaks on theirs.
+            Eventually.until(victim + " reaches the leader", victim::readsLinearizably);
             victim.resume();
         });
-    }
-
-    /** In the language of etcd a member hears the others on connections of its own, and speaks on theirs. */
-    private static boolean reachesLeader(Member member) {
-        try (MemberClient client = member.client()) {
-            client.get("none", false);
-            return true;
-        } catch (StatusRuntimeException e) {
-            return false;
-        }
     }
 }

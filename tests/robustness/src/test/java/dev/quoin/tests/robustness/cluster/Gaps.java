@@ -22,6 +22,8 @@ final class Gaps {
     private final List<Failure> failures = new ArrayList<>();
     private long succeeded;
     private long takenAt = Long.MAX_VALUE;
+    private long lastSuccess;
+    private long longestPause;
 
     /** An end of 0 is still to come. */
     private record Gap(String cause, long from, long to) {
@@ -39,7 +41,9 @@ final class Gaps {
     /** The leader is about to be taken away. */
     synchronized void begin(String cause) {
         takenAt = Long.MAX_VALUE;
-        gaps.add(new Gap(cause, System.nanoTime(), 0));
+        lastSuccess = System.nanoTime();
+        longestPause = 0;
+        gaps.add(new Gap(cause, lastSuccess, 0));
     }
 
     /** An election ran since then that nobody had asked for, as on a machine that stands still for a moment. */
@@ -49,12 +53,20 @@ final class Gaps {
 
     synchronized void succeeded(long begunAt) {
         succeeded++;
+        long now = System.nanoTime();
+        longestPause = Math.max(longestPause, now - lastSuccess);
+        lastSuccess = now;
         if (begunAt >= takenAt) {
             Gap last = gaps.removeLast();
-            gaps.add(new Gap(last.cause, last.from, System.nanoTime()));
+            gaps.add(new Gap(last.cause, last.from, now));
             takenAt = Long.MAX_VALUE;
             notifyAll();
         }
+    }
+
+    /** The longest time without a success since the last gap began. */
+    synchronized Duration longestPause() {
+        return Duration.ofNanos(longestPause);
     }
 
     /** How many requests have succeeded so far. */
@@ -79,7 +91,8 @@ final class Gaps {
     synchronized Duration awaitEnd() {
         Gap last = gaps.getLast();
         while (last.to == 0) {
-            long left = LONGEST.toNanos() - (System.nanoTime() - last.from);
+            // Only a request that begins after the leader is gone ends the gap, and an etcd can take long to stop.
+            long left = LONGEST.toNanos() - (System.nanoTime() - takenAt);
             if (left <= 0) {
                 throw new AssertionError(
                         what + " did not go on within " + LONGEST + " of: " + last.cause + "; " + failures);

@@ -43,11 +43,15 @@ class LeaderLossIT {
         load.gap("kill of " + victims);
         victims.forEach(Member::kill);
         Duration gap = load.awaitGapEnd();
-        System.out.println("puts went on " + gap.toMillis() + " ms after " + victims + " were killed");
-        if (BAR_SECONDS > 0) {
-            assertThat(gap).isLessThan(Duration.ofSeconds(BAR_SECONDS));
-        }
+        // On a shared log, puts go on before another member leads.
+        members.leader();
         load.awaitPuts(PUTS);
+        Duration pause = load.longestPause();
+        System.out.println("puts went on " + gap.toMillis() + " ms after " + victims
+                + " were killed; their longest pause was " + pause.toMillis() + " ms");
+        if (BAR_SECONDS > 0) {
+            assertThat(List.of(gap, pause)).allMatch(time -> time.toSeconds() < BAR_SECONDS);
+        }
         victims.forEach(Member::start);
         load.awaitPuts(PUTS);
     }

@@ -123,13 +123,10 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /**
-     * A member that is not up any more was taken away during the request: that the client goes on elsewhere is all
-     * there is to it.
-     */
+    /** A member that was taken away during the request owes no answer: the client goes on elsewhere. */
     private static void failed(Gaps gaps, Client client, Member member, StatusRuntimeException error, long begun) {
         client.forget(member);
-        if (member.isUp()) {
+        if (member.isUpSince(begun)) {
             gaps.failed(member.name(), MemberClient.told(error), begun);
         }
     }
@@ -138,6 +135,11 @@ final class Load implements AutoCloseable {
     void gap(String cause) {
         puts.begin(cause);
         reads.begin(cause);
+    }
+
+    /** The longest time without an acknowledged put since the last {@link #gap}. */
+    Duration longestPause() {
+        return puts.longestPause();
     }
 
     /** The leader is gone: waits until puts and reads go on, and says how long that took since it began to go. */

@@ -2,6 +2,7 @@ package dev.quoin.tests.robustness.cluster;
 
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
+import io.grpc.StatusRuntimeException;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +21,7 @@ final class Member implements AutoCloseable {
     private final PeerGate gate;
     private Node node;
     private volatile boolean up;
+    private volatile long upSince;
     private SslContext operator;
     private SslContext user;
 
@@ -51,6 +53,14 @@ final class Member implements AutoCloseable {
         return up;
     }
 
+    /**
+     * Whether it owed an answer to a request that began then. A short fault can be over before the request that it
+     * swallowed runs out of time.
+     */
+    boolean isUpSince(long nanoTime) {
+        return up && upSince - nanoTime <= 0;
+    }
+
     /** From now on clients are to leave it alone. */
     void retire() {
         up = false;
@@ -58,6 +68,7 @@ final class Member implements AutoCloseable {
 
     /** Clients may come again. */
     void resume() {
+        upSince = System.nanoTime();
         up = true;
     }
 
@@ -68,12 +79,12 @@ final class Member implements AutoCloseable {
 
     void awaitReady() {
         node.awaitReady();
-        up = true;
+        resume();
     }
 
     void awaitReady(Duration patience) {
         node.awaitReady(patience);
-        up = true;
+        resume();
     }
 
     void start() {
@@ -129,6 +140,15 @@ final class Member implements AutoCloseable {
     /** Counts the lines with a text in the log of the running process. */
     long timesLogged(String text) {
         return node.log().soFar().stream().filter(line -> line.contains(text)).count();
+    }
+
+    boolean readsLinearizably() {
+        try (MemberClient client = client()) {
+            client.get("none", false);
+            return true;
+        } catch (StatusRuntimeException e) {
+            return false;
+        }
     }
 
     long id() {

@@ -2,10 +2,15 @@ package dev.quoin.tests.robustness.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 
 /** Threads that each repeat a step until told to end, and the first thing that went wrong in one of them. */
 final class Workers implements AutoCloseable {
+    /** A pause between steps leaves room for several long runs on a small machine. */
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(Long.getLong("quoin.cluster.pause", 0));
+
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicReference<Throwable> wrong = new AtomicReference<>();
     private volatile boolean ending;
@@ -15,6 +20,7 @@ final class Workers implements AutoCloseable {
             try {
                 while (!ending) {
                     step.run();
+                    LockSupport.parkNanos(PAUSE_NANOS);
                 }
             } catch (Throwable e) {
                 wrong.compareAndSet(null, e);
