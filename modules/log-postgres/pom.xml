@@ -35,16 +35,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>dev.quoin</groupId>
-      <artifactId>quoin-embedded</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
-      <artifactId>quoin-consensus-shared-log</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>

@@ -40,6 +40,20 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>dev.quoin</groupId>
+      <!-- only to be built before: members take it as a folder of plugins -->
+      <artifactId>quoin-log-postgres</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
       <scope>test</scope>
