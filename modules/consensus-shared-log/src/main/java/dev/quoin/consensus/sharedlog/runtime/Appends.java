@@ -32,6 +32,7 @@ final class Appends {
     private final ProposalQueue proposals;
     private final Barriers barriers;
     private final Sender sender;
+    private final int gatherCommands;
     private final Deque<Append> unread = new ArrayDeque<>();
     /** Commands that the log has certainly not taken. */
     private final Deque<Proposal> again = new ArrayDeque<>();
@@ -56,13 +57,15 @@ final class Appends {
             Supplier<LogRecord> mark,
             ProposalQueue proposals,
             Barriers barriers,
-            Sender sender) {
+            Sender sender,
+            Tuning tuning) {
         this.self = self;
         this.key = key;
         this.mark = mark;
         this.proposals = proposals;
         this.barriers = barriers;
         this.sender = sender;
+        this.gatherCommands = tuning.gatherCommands();
     }
 
     void add(Control control) {
@@ -81,7 +84,7 @@ final class Appends {
      * @param term commands of other terms are dropped
      */
     void begin(long now, boolean founded, long term) {
-        while (underWay < MOST_UNDER_WAY) {
+        while (underWay < MOST_UNDER_WAY && !isGathering()) {
             Append next = new Append(controls, barriers.take(), numbers, now);
             if (founded) {
                 fill(next, term);
@@ -96,6 +99,16 @@ final class Appends {
             lastBegun = now;
             sender.send(next, next.records(self, key, mark));
         }
+    }
+
+    /**
+     * A few commands would only wait in the log behind many unread ones, so they wait here for more. Reads and the
+     * member's own records never wait.
+     */
+    private boolean isGathering() {
+        return again.size() + proposals.size() < Math.min(gatherCommands, unreadCommands / 2)
+                && controls.isEmpty()
+                && barriers.isEmpty();
     }
 
     private void fill(Append next, long term) {

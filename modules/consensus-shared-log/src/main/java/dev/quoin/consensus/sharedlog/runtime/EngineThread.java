@@ -47,9 +47,10 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         long patience = 5 * options.electionNanos();
         proposals = new ProposalQueue(options.maxProposals(), options.maxWaitingBytes());
         barriers = new Barriers(patience);
-        writer = new LogWriter(context.host(), log, options, this);
+        Tuning tuning = Tuning.of(context.host().knobs());
+        writer = new LogWriter(context.host(), log, options, tuning, this);
         records = new OwnRecords(self, context.identity(), () -> feeder().progress());
-        appends = new Appends(self, place.key(), records::mark, proposals, barriers, writer);
+        appends = new Appends(self, place.key(), records::mark, proposals, barriers, writer, tuning);
         beginning = new Beginning(context, records, appends, place.key());
         leadership = new Leadership(self, options, context.host().random("shared-log"), this);
         handover = new Handover(context.peers(), options.electionNanos());

@@ -25,12 +25,12 @@ final class LogWriter implements Appends.Sender {
     private long pause;
     private long pausedUntil;
 
-    LogWriter(Host host, SharedLog log, EngineOptions options, EngineThread engine) {
+    LogWriter(Host host, SharedLog log, EngineOptions options, Tuning tuning, EngineThread engine) {
         this.clock = host.clock();
         this.log = log;
         this.options = options;
         this.engine = engine;
-        this.tuning = Tuning.of(host.knobs());
+        this.tuning = tuning;
         durations = host.meters()
                 .histogram(
                         "quoin_shared_log_append_duration_seconds",

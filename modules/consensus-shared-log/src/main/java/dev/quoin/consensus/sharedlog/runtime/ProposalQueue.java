@@ -44,6 +44,10 @@ final class ProposalQueue {
         return waiting.isEmpty();
     }
 
+    int size() {
+        return count.get();
+    }
+
     @Nullable
     Proposal peek() {
         return waiting.peek();
