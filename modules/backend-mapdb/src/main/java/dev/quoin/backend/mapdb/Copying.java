@@ -22,10 +22,10 @@ final class Copying {
 
     private byte @Nullable [] last;
 
-    Copying(PageSpace space, int dirtyPages, Trees from) {
+    Copying(PageSpace space, MapdbConfig config, Trees from) {
         this.from = from;
-        this.volume = WritableVolume.fresh(space, dirtyPages);
-        this.to = Trees.writable(volume, false, from.names());
+        this.volume = WritableVolume.fresh(space, config.dirtyPages());
+        this.to = Trees.writable(volume, false, from.names(), config.tuning());
     }
 
     /** Copies some records; returns true when all are copied. */

@@ -2,6 +2,7 @@ package dev.quoin.backend.mapdb;
 
 import dev.quoin.api.config.ConfigSpec;
 import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.host.KnobSettings;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageBackendProvider;
@@ -38,7 +39,7 @@ public final class MapdbBackendProvider implements StorageBackendProvider {
 
     @Override
     public StorageBackend open(ConfigValues config, StorageBackendContext context) {
-        MapdbConfig read = MapdbConfig.from(config);
+        MapdbConfig read = MapdbConfig.from(config, Tuning.of(KnobSettings.ofProcess()));
         Path directory = context.directory().toAbsolutePath().normalize();
         MapdbStore store = MapdbStore.open(read, directory, context.tables());
         return new LayeredBackend(directory.toString(), store, context.tables().size(), read.memtableSize());

@@ -12,7 +12,7 @@ import dev.quoin.api.config.MemoryShare;
  * @param memtableSize bytes of the heap for commits that were not synced
  * @param dirtyPages pages of the heap that a sync may hold before it writes them
  */
-record MapdbConfig(long memtableSize, int dirtyPages) {
+record MapdbConfig(long memtableSize, int dirtyPages, Tuning tuning) {
     static final ConfigSpec SPEC = ConfigSpec.builder()
             .size(
                     "memtable-size",
@@ -28,8 +28,8 @@ record MapdbConfig(long memtableSize, int dirtyPages) {
                     ConfigRange.between("64KiB", "4GiB"))
             .build();
 
-    static MapdbConfig from(ConfigValues values) {
+    static MapdbConfig from(ConfigValues values, Tuning tuning) {
         return new MapdbConfig(
-                values.number("memtable-size"), (int) (values.number("write-cache-size") / PageFile.SIZE));
+                values.number("memtable-size"), (int) (values.number("write-cache-size") / PageFile.SIZE), tuning);
     }
 }

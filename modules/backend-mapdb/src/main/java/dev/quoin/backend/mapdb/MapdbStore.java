@@ -36,7 +36,7 @@ final class MapdbStore implements BaseStore {
         this.lock = lock;
         this.space = space;
         this.tables = tables;
-        this.writer = new Writer(space, config.dirtyPages(), tables);
+        this.writer = new Writer(space, config, tables);
         reading = newReading();
     }
 

@@ -19,11 +19,13 @@ final class Trees {
     private static final String PREFIX = "table.";
 
     private final DB db;
+    private final Store records;
     private final List<String> names;
     private final List<BTreeMap<byte[], byte[]>> all;
 
-    private Trees(DB db, List<String> names) {
+    private Trees(DB db, Store records, List<String> names) {
         this.db = db;
+        this.records = records;
         this.names = names;
         this.all = names.stream().map(name -> tree(db, name)).toList();
     }
@@ -34,25 +36,29 @@ final class Trees {
     }
 
     /** Opens the writer's trees, and makes the missing ones. */
-    static Trees writable(Volume volume, boolean present, List<String> wanted) {
+    static Trees writable(Volume volume, boolean present, List<String> wanted, Tuning tuning) {
         // one thread, and the pages have checksums
         DB db = DBMaker.volumeDB(volume, present)
                 .checksumHeaderBypass()
                 .concurrencyDisable()
                 .make();
+        Store records = db.getStore();
+        if (tuning.cachedNodes() > 0) {
+            db = new DB(new NodeCache(records, tuning.cachedNodes()), true, false, db.getClassLoader(), 0);
+        }
         List<String> names = new ArrayList<>(wanted);
         for (String stored : db.getAllNames()) {
             if (!names.contains(stored)) {
                 names.add(stored);
             }
         }
-        return new Trees(db, List.copyOf(names));
+        return new Trees(db, records, List.copyOf(names));
     }
 
     /** Opens the readers' trees. */
     static Trees readOnly(Volume volume, List<String> wanted) {
         DB db = DBMaker.volumeDB(volume, true).checksumHeaderBypass().readOnly().make();
-        return new Trees(db, wanted);
+        return new Trees(db, db.getStore(), wanted);
     }
 
     private static BTreeMap<byte[], byte[]> tree(DB db, String name) {
@@ -80,7 +86,7 @@ final class Trees {
 
     /** What MapDB can use again of its space. */
     long freeBytes() {
-        return ((StoreDirect) db.getStore()).getFreeSize();
+        return ((StoreDirect) records).getFreeSize();
     }
 
     DB db() {

@@ -30,21 +30,21 @@ final class Writer {
     private static final int TIGHT_AT = 3;
 
     private final PageSpace space;
-    private final int dirtyPages;
+    private final MapdbConfig config;
     private final List<String> tables;
     private WritableVolume volume;
     private Trees trees;
     private @Nullable Copying copying;
     private volatile long freeBytes;
 
-    Writer(PageSpace space, int dirtyPages, List<String> tables) {
+    Writer(PageSpace space, MapdbConfig config, List<String> tables) {
         this.space = space;
-        this.dirtyPages = dirtyPages;
+        this.config = config;
         this.tables = tables;
         boolean present = space.state().root().length() > 0;
-        volume = new WritableVolume(space, dirtyPages);
+        volume = new WritableVolume(space, config.dirtyPages());
         space.recycle();
-        trees = Trees.writable(volume, present, tables);
+        trees = Trees.writable(volume, present, tables, config.tuning());
         // a table that is new must be there for readers
         trees.db().commit();
         if (volume.isChanged()) {
@@ -113,7 +113,7 @@ final class Writer {
 
     private void copy(long written) {
         if (copying == null && isWorthCopying()) {
-            copying = new Copying(space, dirtyPages, trees);
+            copying = new Copying(space, config, trees);
         }
         if (copying != null) {
             copy(copying, isTight() ? Long.MAX_VALUE : COPIED_FOR_EACH * written + LEAST_COPIED);
@@ -159,7 +159,7 @@ final class Writer {
     boolean reclaimStep() {
         space.recycle();
         try {
-            Copying copy = copying == null ? new Copying(space, dirtyPages, trees) : copying;
+            Copying copy = copying == null ? new Copying(space, config, trees) : copying;
             copying = copy;
             if (!copy(copy, LEAST_COPIED)) {
                 return true;
@@ -182,8 +182,8 @@ final class Writer {
     private void reopen() {
         abandonCopy();
         volume.rollback();
-        volume = new WritableVolume(space, dirtyPages);
-        trees = Trees.writable(volume, true, tables);
+        volume = new WritableVolume(space, config.dirtyPages());
+        trees = Trees.writable(volume, true, tables, config.tuning());
     }
 
     private void abandonCopy() {

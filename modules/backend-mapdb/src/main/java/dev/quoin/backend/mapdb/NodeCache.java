@@ -1,0 +1,163 @@
+package dev.quoin.backend.mapdb;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import kotlin.collections.LongIterator;
+import org.jspecify.annotations.Nullable;
+import org.mapdb.BTreeMapJava;
+import org.mapdb.Serializer;
+import org.mapdb.Store;
+
+/**
+ * A write-back cache between the writer's trees and their store. MapDB decodes the whole path to a key and encodes its
+ * leaf for each put. A memtable is written in the order of its keys, so the next put mostly takes the same path. Nodes
+ * never change, which makes it safe to keep them. For one thread at a time.
+ */
+final class NodeCache implements Store {
+    private final Store store;
+    private final int capacity;
+    /** The least recently used comes first. */
+    private final LinkedHashMap<Long, Node<?>> nodes = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** @param dirty whether the store lacks it */
+    private record Node<R>(R content, Serializer<R> serializer, boolean dirty) {}
+
+    NodeCache(Store store, int capacity) {
+        this.store = store;
+        this.capacity = capacity;
+    }
+
+    private static boolean isOfNodes(Serializer<?> serializer) {
+        return serializer instanceof BTreeMapJava.NodeSerializer;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // A record has one serializer.
+    public <R> @Nullable R get(long record, Serializer<R> serializer) {
+        Node<R> kept = isOfNodes(serializer) ? (Node<R>) nodes.get(record) : null;
+        if (kept != null) {
+            return kept.content;
+        }
+        R content = store.get(record, serializer);
+        if (content != null && isOfNodes(serializer)) {
+            keep(record, new Node<>(content, serializer, false));
+        }
+        return content;
+    }
+
+    @Override
+    public <R> long put(@Nullable R content, Serializer<R> serializer) {
+        if (!isOfNodes(serializer)) {
+            return store.put(content, serializer);
+        }
+        long record = store.preallocate();
+        update(record, content, serializer);
+        return record;
+    }
+
+    @Override
+    public <R> void update(long record, @Nullable R content, Serializer<R> serializer) {
+        if (content != null && isOfNodes(serializer)) {
+            keep(record, new Node<>(content, serializer, true));
+        } else {
+            nodes.remove(record);
+            store.update(record, content, serializer);
+        }
+    }
+
+    private void keep(long record, Node<?> node) {
+        nodes.put(record, node);
+        if (nodes.size() > capacity) {
+            Map.Entry<Long, Node<?>> eldest = nodes.pollFirstEntry();
+            writeBack(eldest.getKey(), eldest.getValue());
+        }
+    }
+
+    private <R> void writeBack(long record, Node<R> node) {
+        if (node.dirty) {
+            store.update(record, node.content, node.serializer);
+        }
+    }
+
+    private void flush() {
+        nodes.forEach(this::writeBack);
+        nodes.clear();
+    }
+
+    @Override
+    public <R> boolean compareAndSwap(long record, @Nullable R expected, @Nullable R next, Serializer<R> serializer) {
+        flush();
+        return store.compareAndSwap(record, expected, next, serializer);
+    }
+
+    @Override
+    public <R> void delete(long record, Serializer<R> serializer) {
+        nodes.remove(record);
+        store.delete(record, serializer);
+    }
+
+    @Override
+    public void commit() {
+        flush();
+        store.commit();
+    }
+
+    @Override
+    public void compact() {
+        flush();
+        store.compact();
+    }
+
+    @Override
+    public void verify() {
+        flush();
+        store.verify();
+    }
+
+    @Override
+    public LongIterator getAllRecids() {
+        flush();
+        return store.getAllRecids();
+    }
+
+    @Override
+    public void close() {
+        flush();
+        store.close();
+    }
+
+    @Override
+    public long preallocate() {
+        return store.preallocate();
+    }
+
+    @Override
+    public Iterable<String> getAllFiles() {
+        return store.getAllFiles();
+    }
+
+    @Override
+    public boolean isClosed() {
+        return store.isClosed();
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return false;
+    }
+
+    @Override
+    public boolean isThreadSafe() {
+        return false;
+    }
+
+    @Override
+    public void checkThreadSafe() {
+        store.checkThreadSafe();
+    }
+
+    @Override
+    public boolean fileLoad() {
+        return store.fileLoad();
+    }
+}
