@@ -29,6 +29,7 @@ public final class ApiMeters {
     final LongAdder receivedBytes = new LongAdder();
     final LongAdder sentBytes = new LongAdder();
     final long slowNanos;
+    final LogSampler slowLines = new LogSampler();
     private final Meters meters;
     private final KeyPrefixes prefixes;
     /** Complete before the first call. */

@@ -88,7 +88,7 @@ final class MeteredCall extends ForwardedCall {
             if (prefix != null) {
                 prefix.add(requestBytes + responseBytes);
             }
-            if (nanos > meters.slowNanos) {
+            if (nanos > meters.slowNanos && meters.slowLines.admits(now)) {
                 tellSlow(nanos, code);
             }
             if (observer != null) {
