@@ -62,16 +62,17 @@
     <module>modules/server</module>
     <module>modules/training</module>
     <module>distribution</module>
+    <module>tests/harness</module>
+    <!-- The longest tests come first, so that a parallel build does not end with one of them alone. -->
+    <module>tests/robustness</module>
+    <module>tests/compat</module>
     <module>modules/embedded</module>
     <module>modules/junit</module>
     <module>distribution/packages</module>
     <module>tests/architecture</module>
-    <module>tests/harness</module>
-    <module>tests/compat</module>
     <module>tests/console</module>
     <module>tests/distribution</module>
     <module>tests/metamorphic</module>
-    <module>tests/robustness</module>
     <module>tests/simulation</module>
     <module>benchmarks</module>
   </modules>
