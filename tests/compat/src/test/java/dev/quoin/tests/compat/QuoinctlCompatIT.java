@@ -90,7 +90,7 @@ class QuoinctlCompatIT {
             boolean end = line.startsWith("err: exit code") || line.startsWith("err: Error:");
             usage = !end && (usage || line.equals("err: Usage:"));
             if (!usage && !line.startsWith("err: {\"level\"") && !line.startsWith("err: stty:")) {
-                lines.add(line.replaceAll("\\b[0-9]+%", "<percent>"));
+                lines.add(line);
             }
         }
         boolean members = seen.title().contains("member add") || seen.title().contains("member list");

@@ -42,6 +42,7 @@ final class Normalizer {
         // sizes
         rules.put(Pattern.compile("\\b[0-9]+(\\.[0-9]+)? [kMG]?B\\b"), "<size>");
         rules.put(Pattern.compile("(?i)(\"dbSize(InUse|Quota)?\" ?: ?)[0-9]+"), "$1<size>");
+        rules.put(Pattern.compile("\\b[0-9]+%"), "<percent>");
         // positions in the log, and the term where it stands in front of them
         rules.put(Pattern.compile("(?i)(\"raft(Applied)?Index\" ?: ?)[0-9]+"), "$1<index>");
         rules.put(Pattern.compile("((true|false), [0-9]+), [0-9]+, [0-9]+"), "$1, <index>, <index>");

@@ -59,7 +59,7 @@ final class Faults {
             strike(fault, victims, () -> {});
         }
         load.awaitPuts(PUTS);
-        if (term() > termBefore) {
+        if (members.term() > termBefore) {
             load.excuse(what, since);
             System.out.println("an election that nobody had asked for:\n" + elections());
         }
@@ -81,13 +81,7 @@ final class Faults {
     /** From now on the leader may stay. */
     private void remember() {
         since = System.nanoTime();
-        termBefore = term();
-    }
-
-    private long term() {
-        try (MemberClient client = members.leader().client()) {
-            return client.status().getRaftTerm();
-        }
+        termBefore = members.term();
     }
 
     private String elections() {

@@ -113,6 +113,12 @@ final class Members implements AutoCloseable {
         return Eventually.get("a leader", Eventually.PATIENCE, this::leaderNow);
     }
 
+    long term() {
+        try (MemberClient client = leader().client()) {
+            return client.status().getRaftTerm();
+        }
+    }
+
     private Optional<Member> leaderNow() {
         for (Member member : up()) {
             try (MemberClient client = member.client()) {

@@ -33,10 +33,16 @@ class PostgresLogIT {
                 Members members = start(one.endpoint() + "," + other.endpoint());
                 Load load = Load.on(members)) {
             for (int kill = 0; kill < KILLS; kill++) {
+                long begun = System.nanoTime();
+                long term = members.term();
                 LeaderLossIT.killAndRestart(members, 1, load);
                 failOver(kill % 2 == 0 ? one : other, kill % 2 == 0 ? other : one, members, load);
+                load.awaitPuts(100);
+                if (members.term() > term + 1) {
+                    // A living leader that is relieved refuses its writes under way.
+                    load.excuse("a change of the leader that nobody had asked for", begun);
+                }
             }
-            load.awaitPuts(100);
             load.verify();
         }
     }
