@@ -3,7 +3,7 @@ package dev.quoin.consensus.sharedlog.runtime;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
+ * The tricks for speed of this module. Zero or false switches one off; benchmarks/shared-log measures the cost.
  *
  * @param ownRecords a member carries out its own record once the log has put it right behind the known ones. A single
  *     client waits less; the record is compared when it is read
