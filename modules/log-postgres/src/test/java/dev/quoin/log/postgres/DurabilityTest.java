@@ -84,15 +84,20 @@ class DurabilityTest {
                 Client client = new Client(1, twoCopies(primary, "10m"));
                 Sql sql = new Sql(primary)) {
             result(client.append(0, "a"));
-            primary.set("synchronous_standby_names", "");
-            sql.awaitTrue("SELECT current_setting('synchronous_standby_names') = ''");
+            nameStandbys(primary, sql, "");
             assertThat(failure(client.append(1, "b")))
                     .hasMessageContaining("synchronous_standby_names is empty")
                     .returns(Reason.UNSUPPORTED, failure -> failure.reason());
-            primary.set("synchronous_standby_names", "standby");
-            sql.awaitTrue("SELECT current_setting('synchronous_standby_names') <> ''");
+            nameStandbys(primary, sql, "standby");
             assertThat(result(client.append(1, "b"))).isEqualTo(2);
             assertThat(standby.endpoint()).isNotEqualTo(primary.endpoint());
         }
+    }
+
+    private static void nameStandbys(PostgresServer primary, Sql sql, String names) {
+        primary.set("synchronous_standby_names", names);
+        sql.awaitTrue("SELECT current_setting('synchronous_standby_names') = '" + names + "'");
+        // The server tells its sessions one after the other, and takes a new one only when it has told all.
+        new Sql(primary).close();
     }
 }

@@ -54,8 +54,8 @@ final class Member implements AutoCloseable {
     }
 
     /**
-     * Whether it owed an answer to a request that began then. A short fault can be over before the request that it
-     * swallowed runs out of time.
+     * Returns whether this member owes an answer to a request that began then. A short fault can be over before the
+     * request that it swallowed runs out of time.
      */
     boolean isUpSince(long nanoTime) {
         return up && upSince - nanoTime <= 0;
