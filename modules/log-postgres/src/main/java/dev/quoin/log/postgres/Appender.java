@@ -25,15 +25,17 @@ final class Appender {
     private static final String APPEND = """
             BEGIN;
             %3$s;
-            WITH tail AS (SELECT position FROM %1$s ORDER BY position DESC LIMIT 1),
+            WITH tail AS (SELECT position, tableoid FROM %1$s ORDER BY position DESC LIMIT 1),
             added AS (
               INSERT INTO %1$s (position, record)
               SELECT tail.position + item.place, item.record
               FROM tail, unnest(?::bytea[]) WITH ORDINALITY AS item (record, place)
               WHERE tail.position >= ? AND %2$s
               RETURNING 1)
-            SELECT (SELECT position FROM tail), (SELECT count(*) FROM added), %2$s, pg_notify('%1$s', '');
+            SELECT (SELECT position FROM tail), (SELECT count(*) FROM added), (SELECT tableoid FROM tail);
             COMMIT""";
+
+    private static final String ANNOUNCE = "SELECT pg_notify('%s', ?)";
 
     /** The results of the statements before the one that tells. */
     private static final int RESULTS_BEFORE = 2;
@@ -41,14 +43,18 @@ final class Appender {
     private final Database database;
     private final Link link;
     private final Durability durability;
+    private final Tuning tuning;
     private final String sql;
+    private final String announce;
     private final ArrayDeque<Append> waiting = new ArrayDeque<>();
 
-    Appender(Database database, Link link, LogTable table, Durability durability) {
+    Appender(Database database, Link link, LogTable table, Durability durability, Tuning tuning) {
         this.database = database;
         this.link = link;
         this.durability = durability;
         this.sql = APPEND.formatted(table.name(), durability.condition(), table.lock());
+        this.tuning = tuning;
+        this.announce = ANNOUNCE.formatted(table.name());
     }
 
     void add(Append append) {
@@ -70,18 +76,32 @@ final class Appender {
     }
 
     private void append(List<Append> group) {
-        long last;
+        Connection connection;
+        Announcement before;
         try {
-            Connection connection = connection();
-            last = insert(connection, group);
+            connection = connection();
+            before = insert(connection, group);
             confirm(connection);
         } catch (ClusterException e) {
             group.forEach(append -> append.done().failed(e));
             return;
         }
+        long last = before.position();
         for (Append append : group) {
             last += append.records().size();
             append.done().done(last);
+        }
+        announce(connection, new Announcement(before.table(), last));
+    }
+
+    /** A transaction of its own: the one that confirms would also notify when its wait is cut short. */
+    private void announce(Connection connection, Announcement durable) {
+        try (PreparedStatement statement = connection.prepareStatement(announce)) {
+            statement.setString(1, tuning.announce() ? durable.payload() : Announcement.UNCONFIRMED);
+            statement.execute();
+        } catch (SQLException e) {
+            // Readers find the records with the next append, or when their patience ends.
+            link.drop();
         }
     }
 
@@ -93,8 +113,8 @@ final class Appender {
         }
     }
 
-    /** Returns the position behind which the records are. */
-    private long insert(Connection connection, List<Append> group) {
+    /** Returns the table, and the position behind which the records are. */
+    private Announcement insert(Connection connection, List<Append> group) {
         long known = group.stream().mapToLong(Append::known).max().orElse(0);
         byte[][] records =
                 group.stream().flatMap(append -> append.records().stream()).toArray(byte[][]::new);
@@ -111,15 +131,13 @@ final class Appender {
     /** On the same connection, because another one may lead to another server. */
     private void confirm(Connection connection) {
         try {
-            if (!durability.confirm(connection)) {
-                throw database.failure(Reason.TIMEOUT, "it stopped replicating before the records were safe");
-            }
+            durability.confirm(connection, Reason.TIMEOUT);
         } catch (SQLException e) {
             throw link.failure(Reason.TIMEOUT, e);
         }
     }
 
-    private long tail(PreparedStatement statement, long known) throws SQLException {
+    private Announcement tail(PreparedStatement statement, long known) throws SQLException {
         for (int i = 0; i < RESULTS_BEFORE; i++) {
             statement.getMoreResults();
         }
@@ -136,7 +154,7 @@ final class Appender {
             if (row.getLong(2) == 0) {
                 throw durability.unfit();
             }
-            return tail;
+            return new Announcement(row.getLong(3), tail);
         }
     }
 }

@@ -3,16 +3,24 @@ package dev.quoin.log.postgres;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.log.postgres.connection.Database;
+import dev.quoin.log.postgres.connection.SqlStates;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 
 /** Whether the database keeps what it commits, and the wait until it does. */
 final class Durability {
-    /** The message is a record in the database's own log, without which nothing would be waited for. */
-    private static final String CONFIRM =
-            "SELECT %s, set_config('synchronous_commit', 'on', true), pg_logical_emit_message(true, 'quoin', '')";
+    /**
+     * The message is a record in the database's own log, without which nothing would be waited for. The condition is
+     * asked again afterwards, because the wait also ends when somebody takes the standbys out of the settings.
+     */
+    private static final String CONFIRM = """
+            BEGIN;
+            SELECT %1$s, set_config('synchronous_commit', 'on', true), pg_logical_emit_message(true, 'quoin', '');
+            COMMIT;
+            SELECT %1$s""";
 
     private final Database database;
     private final boolean oneCopy;
@@ -41,10 +49,14 @@ final class Durability {
 
     /** Returns what to say when the condition does not hold. */
     ClusterException unfit() {
+        return unfit(Reason.UNSUPPORTED);
+    }
+
+    private ClusterException unfit(Reason reason) {
         String why = oneCopy
                 ? "fsync is off"
                 : "fsync is off or synchronous_standby_names is empty; --postgres-one-copy says that one copy is enough";
-        return database.failure(Reason.UNSUPPORTED, "it may lose what it commits: " + why);
+        return database.failure(reason, "it may lose what it commits: " + why);
     }
 
     /**
@@ -53,8 +65,11 @@ final class Durability {
      * @throws ClusterException when the condition does not hold
      */
     void require(Connection connection) throws SQLException {
-        if (!ask(connection, "SELECT " + condition)) {
-            throw unfit();
+        try (PreparedStatement statement = connection.prepareStatement("SELECT " + condition)) {
+            statement.execute();
+            if (!holds(statement)) {
+                throw unfit();
+            }
         }
     }
 
@@ -62,15 +77,29 @@ final class Durability {
      * Waits until all that was committed before is durable, on the synchronous standbys too. To give this up loses
      * nothing, because it commits nothing itself.
      *
-     * @return false when the condition does not hold, and nothing is certain
+     * @throws ClusterException with this reason, when nothing is certain
      */
-    boolean confirm(Connection connection) throws SQLException {
-        return ask(connection, confirm);
+    void confirm(Connection connection, Reason unsure) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(confirm)) {
+            statement.execute();
+            statement.getMoreResults();
+            boolean before = holds(statement);
+            statement.getMoreResults();
+            statement.getMoreResults();
+            if (!before || !holds(statement)) {
+                throw unfit(unsure);
+            }
+            // A commit whose wait is cancelled succeeds, with a warning.
+            for (SQLWarning said = statement.getWarnings(); said != null; said = said.getNextWarning()) {
+                if (SqlStates.isCancelledWait(said)) {
+                    throw database.failure(unsure, "it did not wait for a standby: " + said.getMessage());
+                }
+            }
+        }
     }
 
-    private static boolean ask(Connection connection, String question) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(question);
-                ResultSet row = statement.executeQuery()) {
+    private static boolean holds(PreparedStatement statement) throws SQLException {
+        try (ResultSet row = statement.getResultSet()) {
             return row.next() && row.getBoolean(1);
         }
     }

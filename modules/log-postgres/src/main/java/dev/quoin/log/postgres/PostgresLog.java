@@ -41,7 +41,8 @@ final class PostgresLog implements SharedLog {
             prepare(connection);
             listen(connection);
         });
-        appender = new Appender(database, writing, table, durability);
+        appender = new Appender(
+                database, writing, table, durability, Tuning.of(context.host().knobs()));
         trimmer = new Trimmer(writing, table);
         reader = new Reader(database, reading, table, durability);
         writer = context.host().startAgent("log-append", MOST_WAITING, appender::flush);

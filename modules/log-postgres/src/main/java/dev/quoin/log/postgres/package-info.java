@@ -12,6 +12,9 @@
  * synchronous standbys: what was committed before it is then as safe as itself. That also covers rows whose wait was
  * cut short by a crash or an administrator, which the database shows as if they were replicated.
  *
+ * <p><b>Announcements.</b> An appender tells all readers by a notification how far it has confirmed, and they read up
+ * to there. A reader confirms by itself only after it has connected, or has heard nothing for a while.
+ *
  * <p><b>The beginning.</b> An empty record says that the log begins behind it. The table has one from its creation on,
  * and trimming leaves one, so the last position outlives all records, and a table without rows is one that was emptied.
  */

@@ -16,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A primary and a standby: what was acknowledged or read is on both. */
 class DurabilityTest {
@@ -46,6 +48,7 @@ class DurabilityTest {
                 PostgresServer standby = primary.standby("standby");
                 Client writer = new Client(1, twoCopies(primary, "10m"));
                 Client reader = new Client(2, twoCopies(primary, "10m"));
+                Client late = new Client(3, twoCopies(primary, "10m"));
                 Sql sql = new Sql(primary)) {
             assertThat(result(writer.append(0, "a"))).isEqualTo(1);
             assertThat(result(reader.read(0))).containsExactly("a");
@@ -53,12 +56,43 @@ class DurabilityTest {
             CompletableFuture<List<String>> read = reader.read(1);
             CompletableFuture<Long> append = writer.append(1, "b");
             sql.awaitTrue("SELECT count(*) = 1 FROM quoin_log WHERE position = 2");
-            sql.awaitTrue("SELECT count(*) = 2 FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
+            // One reader listens; the other has just connected, and finds the row by itself.
+            CompletableFuture<List<String>> found = late.read(1);
+            sql.awaitTrue(waitForStandby(2));
+            assertThat(found).isNotDone();
             assertThat(read).isNotDone();
             assertThat(append).isNotDone();
             standby.start();
             assertThat(result(append)).isEqualTo(2);
             assertThat(result(read)).containsExactly("b");
+            assertThat(result(found)).containsExactly("b");
+        }
+    }
+
+    private static String waitForStandby(int sessions) {
+        return "SELECT count(*) = " + sessions + " FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+    }
+
+    /** PostgreSQL reports such commits as done. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anAppendWhoseWaitIsCutShortIsNotAcknowledged(boolean cancelled) {
+        try (PostgresServer primary = primary(SYNCHRONOUS);
+                PostgresServer standby = primary.standby("standby");
+                Client client = new Client(1, twoCopies(primary, "10m"));
+                Sql sql = new Sql(primary)) {
+            result(client.append(0, "a"));
+            standby.kill();
+            CompletableFuture<Long> append = client.append(1, "b");
+            sql.awaitTrue(waitForStandby(1));
+            if (cancelled) {
+                sql.awaitTrue("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
+            } else {
+                primary.set("synchronous_standby_names", "");
+            }
+            assertThat(failure(append))
+                    .hasMessageContaining(cancelled ? "did not wait for a standby" : "may lose what it commits")
+                    .returns(Reason.TIMEOUT, failure -> failure.reason());
         }
     }
 

@@ -20,6 +20,7 @@ public final class Link implements AutoCloseable {
     private static final String SESSION = """
             SET default_transaction_isolation = 'read committed';
             SET synchronous_commit = off;
+            SET client_min_messages = warning;
             SET lock_timeout = '%ds';
             SET tcp_keepalives_idle = 3;
             SET tcp_keepalives_interval = 1;

@@ -1,6 +1,7 @@
 package dev.quoin.log.postgres.connection;
 
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 
 /** What the codes of SQL say about a failure. */
 public final class SqlStates {
@@ -11,6 +12,11 @@ public final class SqlStates {
         String state = failure.getSQLState();
         // 08 stands for broken connections, 57 for servers that end.
         return state == null || state.startsWith("08") || state.startsWith("57");
+    }
+
+    /** Whether a commit has ended without its standbys. The text depends on the server's language. */
+    public static boolean isCancelledWait(SQLWarning warning) {
+        return "01000".equals(warning.getSQLState());
     }
 
     /** Whether the same may work later, without a change of the configuration. */
