@@ -150,7 +150,11 @@ public final class Bench implements Callable<Integer> {
             servers.add(new ServerInfo(server.label(), ServerVersion.of(server), server.flags()));
         }
         warnIfBusy();
-        new Comparison(plan, specs).run(connector, findings);
+        if (which.keepRunning) {
+            new Comparison(plan, specs).alternate(connector, findings);
+        } else {
+            new Comparison(plan, specs).run(connector, findings);
+        }
         return baseline;
     }
 

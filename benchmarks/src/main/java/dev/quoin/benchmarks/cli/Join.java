@@ -36,6 +36,10 @@ final class Join implements Callable<Integer> {
     @Nullable
     Path markdown;
 
+    @Option(names = "--svg", paramLabel = "FILE", description = "write one picture of all ratios to the better etcd")
+    @Nullable
+    Path svg;
+
     @Spec
     @Nullable
     CommandSpec spec;
@@ -51,6 +55,13 @@ final class Join implements Callable<Integer> {
         out.flush();
         OutputOptions.write(html, HtmlReport.of(runs));
         OutputOptions.write(markdown, Overview.markdown(runs));
+        if (svg != null) {
+            OutputOptions.write(
+                    svg,
+                    Overview.picture(runs)
+                            .orElseThrow(
+                                    () -> new IllegalArgumentException("--svg needs runs with an etcd and a Quoin")));
+        }
         return 0;
     }
 }

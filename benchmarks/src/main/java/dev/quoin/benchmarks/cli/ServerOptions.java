@@ -22,6 +22,7 @@ final class ServerOptions {
             "--idle",
             "--profile",
             "--members",
+            "--keep-running",
             "--work-dir");
 
     @Option(
@@ -64,6 +65,12 @@ final class ServerOptions {
             description = "which of the servers are asked, and ask each other, over TLS")
     List<String> tls = List.of();
 
+    @Option(
+            names = "--keep-running",
+            description = "start and warm up each server once, and let only the load go round: for many short rounds, "
+                    + "which show small differences; no figures of starts and of memory at rest")
+    boolean keepRunning;
+
     /** Refuses what does not go together. */
     void check(ParseResult given) {
         if (compare.isEmpty() == (endpoint == null)) {
@@ -72,6 +79,11 @@ final class ServerOptions {
         }
         if (endpoint == null && pid != null) {
             throw new IllegalArgumentException("--pid goes with --endpoint");
+        }
+        for (String option : List.of("--cold", "--profile")) {
+            if (keepRunning && given.hasMatchedOption(option)) {
+                throw new IllegalArgumentException("--keep-running and " + option + " do not go together");
+            }
         }
         for (String option : ONLY_COMPARED) {
             if (endpoint != null && given.hasMatchedOption(option)) {

@@ -1,6 +1,7 @@
 package dev.quoin.benchmarks.compare;
 
 import dev.quoin.benchmarks.http2.GrpcConnector;
+import dev.quoin.benchmarks.load.Workload;
 import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
 import java.util.List;
@@ -16,7 +17,17 @@ public final class Comparison {
         this.servers = List.copyOf(servers);
     }
 
-    /** Runs all rounds. */
+    /** Runs all rounds on servers that are started once. */
+    public void alternate(GrpcConnector connector, Findings findings) throws IOException {
+        for (Workload workload : plan.workloads()) {
+            if (workload.isOfMaintenance()) {
+                throw new IllegalArgumentException("--keep-running does not go with the workload " + workload.text());
+            }
+        }
+        new Alternation(plan, connector, findings).run(servers);
+    }
+
+    /** Runs all rounds, each on new servers. */
     public void run(GrpcConnector connector, Findings findings) throws IOException {
         findings.progress(0, servers.getFirst().label(), "warming up the load generator, not measured");
         new ServerVisit(plan.rehearsal(), servers.getFirst(), 0, connector, Findings.unseen()).run();

@@ -60,27 +60,31 @@ public final class HtmlReport {
      */
     public static String of(Map<String, Report> reports) {
         StringBuilder page = new StringBuilder(HEAD);
+        Overview.picture(reports)
+                .ifPresent(picture ->
+                        page.append("<div class=\"scroll\">").append(picture).append("</div>\n"));
         reports.forEach((title, report) -> new HtmlReport(report, page).run(title));
         return page + "</body></html>\n";
     }
 
     private void run(String title) {
         page.append("<h1>").append(Svg.escape(title)).append("</h1>\n");
-        introduction();
+        page.append("<p>Bars are medians over the rounds, circles single rounds. Ratios to <b>")
+                .append(Svg.escape(report.baseline()))
+                .append("</b> are taken within each round.</p>\n");
         List<Grid> tables = grids.workloads();
         for (int i = 0; i < tables.size(); i++) {
             workload(summary.titles().get(i), tables.get(i));
         }
         states();
         profiles();
+        settings();
     }
 
-    private void introduction() {
+    private void settings() {
+        heading("How it was measured");
         page.append("<p>").append(Svg.escape(report.date())).append("</p>\n<pre>");
         page.append(Svg.escape(report.command())).append("</pre>\n");
-        page.append("<p>Bars are medians over the rounds, circles single rounds. Ratios to <b>")
-                .append(Svg.escape(report.baseline()))
-                .append("</b> are taken within each round.</p>\n");
         facts("Machine", report.machine());
         facts("Load", report.settings());
         page.append("<h3>Servers</h3><ul>\n");

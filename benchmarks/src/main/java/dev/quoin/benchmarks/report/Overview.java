@@ -51,6 +51,18 @@ public final class Overview {
         return TerminalReport.text(new Overview(reports).tables());
     }
 
+    /**
+     * One picture of all ratios to the better etcd, as SVG; none without an etcd and a Quoin.
+     *
+     * @param reports by the name of their run
+     */
+    public static Optional<String> picture(Map<String, Report> reports) {
+        Overview overview = new Overview(reports);
+        return overview.etcds.isEmpty() || overview.others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new EtcdRatios(overview.etcds, overview.others).picture(overview.runs));
+    }
+
     private List<Grid> tables() {
         List<Grid> tables = new ArrayList<>();
         for (Metric metric : METRICS) {

@@ -6,6 +6,9 @@ import java.util.List;
  * One colour for each server, the same in every plot; told apart by people who see few colours (after Okabe and Ito).
  */
 final class Palette {
+    /** The ground where a figure is better than the baseline's. */
+    static final String BETTER = "#009e7318";
+
     private static final String BASELINE = "#8a8f98";
     private static final List<String> OTHERS =
             List.of("#0072b2", "#e69f00", "#009e73", "#cc79a7", "#d55e00", "#56b4e9", "#b8a800");
@@ -22,6 +25,10 @@ final class Palette {
     }
 
     String of(String server) {
-        return server.equals(baseline) ? BASELINE : OTHERS.get(others.indexOf(server) % OTHERS.size());
+        return server.equals(baseline) ? BASELINE : other(others.indexOf(server));
+    }
+
+    static String other(int place) {
+        return OTHERS.get(place % OTHERS.size());
     }
 }

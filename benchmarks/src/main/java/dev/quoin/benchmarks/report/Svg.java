@@ -2,14 +2,33 @@ package dev.quoin.benchmarks.report;
 
 import java.util.Locale;
 
-/** Writes one inline SVG picture. Lengths in pixels, the origin at the upper left. */
+/** Writes one SVG picture. Lengths in pixels, the origin at the upper left. */
 final class Svg {
     private final StringBuilder out = new StringBuilder();
 
     Svg(int width, int height, String description) {
         add(
-                "<svg viewBox=\"0 0 %d %d\" width=\"%d\" height=\"%d\" role=\"img\" aria-label=\"%s\">",
+                "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" height=\"%d\" "
+                        + "role=\"img\" aria-label=\"%s\">",
                 width, height, width, height, escape(description));
+    }
+
+    /** Makes the picture readable as a file of its own, on any ground. Comes first. */
+    Svg ownPaper() {
+        add("<style>.paper~text{font:12px sans-serif;fill:#222}.paper~.grid{stroke:#8884}</style>");
+        add("<rect class=\"paper\" width=\"100%%\" height=\"100%%\" fill=\"#fff\"/>");
+        return this;
+    }
+
+    /** A circle, a square or a triangle, so that colour is not all that tells them apart. */
+    Svg mark(double x, double y, int kind, String color) {
+        String outline = switch (kind % 3) {
+            case 0 -> "m-5 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0";
+            case 1 -> "m-4-4h8v8h-8z";
+            default -> "m0-5l5 9h-10z";
+        };
+        add("<path d=\"M%.1f %.1f%s\" fill=\"%s\"/>", x, y, outline, color);
+        return this;
     }
 
     Svg rectangle(double x, double y, double width, double height, String color) {

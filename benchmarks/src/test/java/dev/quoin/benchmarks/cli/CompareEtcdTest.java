@@ -62,6 +62,26 @@ class CompareEtcdTest {
     }
 
     @Test
+    void serversThatKeepRunningAreFilledOnceAndTakeTurns() throws IOException {
+        Report report =
+                run("--compare etcd=PEER,same=PEER/etcd --tls same --keep-running --workload get,put --rounds 2");
+        assertThat(report.phases())
+                .allSatisfy(CompareEtcdTest::isMeasured)
+                .extracting(row -> row.round() + " " + row.server() + " " + row.workload())
+                .containsExactly(
+                        "1 etcd get",
+                        "1 same get",
+                        "2 etcd get",
+                        "2 same get",
+                        "1 etcd put",
+                        "1 same put",
+                        "2 etcd put",
+                        "2 same put");
+        assertThat(err.toString().lines().filter(line -> line.contains("filling")))
+                .hasSize(2);
+    }
+
+    @Test
     void everyWorkloadIsAnswered() throws IOException {
         Report report = run("--compare etcd=PEER --rounds 1 --idle 200ms "
                 + "--workload put,update,get,linearizable-get,list,list-stream,txn,mixed,"

@@ -7,6 +7,7 @@ import java.io.StringReader;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
@@ -85,7 +86,7 @@ class ReportTest {
         String xml = page.replace("<!doctype html>", "").replaceAll("(<meta [^>]*)>", "$1/>");
         Document document =
                 DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(xml)));
-        assertThat(document.getElementsByTagName("svg").getLength()).isEqualTo(4 + 4);
+        assertThat(document.getElementsByTagName("svg").getLength()).isEqualTo(1 + 4 + 4);
         assertThat(document.getElementsByTagName("polyline").getLength()).isEqualTo(4);
         assertThat(document.getElementsByTagName("circle").getLength()).isEqualTo(3 * 4 + 4 * 2);
     }
@@ -101,6 +102,25 @@ class ReportTest {
                 .contains("| many clients: put, warm | 1,000 | 2,500 | 2.50 |")
                 .contains("| few clients | 100 | 200 | 2.00 |");
         assertThat(HtmlReport.of(runs)).contains("<h1>few clients</h1>", "<h1>many clients</h1>");
+    }
+
+    @Test
+    void thePictureHasEachRatioOnItsAxisAndComesFirst() {
+        Report run = with(Map.of(), List.of(Samples.row(1, "rocksdb", 2000, 10.0), Samples.row(1, "etcd", 1000, 40.0)));
+        String picture = Overview.picture(Map.of("few clients", run)).orElseThrow();
+        List<String> ofCpu = all("<text x=\"([\\d.]+)\"[^>]*>0.25<", picture);
+        List<String> ofP99 = all("<text x=\"([\\d.]+)\"[^>]*>1<", picture);
+        assertThat(all("<path d=\"M([\\d.]+)", picture)).endsWith(ofCpu.getFirst(), ofP99.getLast());
+        assertThat(HtmlReport.of(Map.of("few clients", run)))
+                .containsSubsequence(picture, "<h2>put, warm", "<h2>How it was measured");
+    }
+
+    private static List<String> all(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 
     @Test

@@ -1,0 +1,33 @@
+package dev.quoin.benchmarks.compare;
+
+import dev.quoin.benchmarks.proc.ProcessAccount;
+import dev.quoin.benchmarks.proc.ThreadGroups;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+
+/** What a server does without load. */
+final class Idleness {
+    private Idleness() {}
+
+    /** Waits, and returns the share of one core that the server used meanwhile. */
+    static double percent(ProcessAccount account, Duration time) throws IOException {
+        // A quiet server uses less than the account of whole processes resolves.
+        Map<String, Long> before = account.cpuNanosByThread();
+        long start = System.nanoTime();
+        rest(time);
+        long used = ThreadGroups.used(before, account.cpuNanosByThread()).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        return 100.0 * used / (System.nanoTime() - start);
+    }
+
+    static void rest(Duration time) throws IOException {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+}

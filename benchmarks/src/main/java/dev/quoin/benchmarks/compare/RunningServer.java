@@ -1,0 +1,115 @@
+package dev.quoin.benchmarks.compare;
+
+import dev.quoin.benchmarks.http2.GrpcConnector;
+import dev.quoin.benchmarks.load.LoadGenerator;
+import dev.quoin.benchmarks.load.LoadShape;
+import dev.quoin.benchmarks.load.PhaseResult;
+import dev.quoin.benchmarks.load.Workload;
+import dev.quoin.benchmarks.server.ServerHome;
+import dev.quoin.benchmarks.server.ServerProcess;
+import dev.quoin.benchmarks.server.ServerSpec;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** A server that was started empty, and is made ready for one workload after the other. Deleted when it is closed. */
+final class RunningServer implements AutoCloseable {
+    /** Guards against a server that hardly moves; a healthy one is done long before. */
+    private static final Duration FILL_LIMIT = Duration.ofHours(1);
+
+    private final Plan plan;
+    private final ServerSpec spec;
+    private final GrpcConnector connector;
+    private final ServerHome home;
+    private ServerProcess process;
+    private String token = "";
+    private long fillRevisions;
+    private @Nullable LoadShape filled;
+
+    RunningServer(Plan plan, ServerSpec spec, GrpcConnector connector) throws IOException {
+        this.plan = plan;
+        this.spec = spec;
+        this.connector = connector;
+        home = new ServerHome(spec, plan.folder(), plan.members());
+        try {
+            connector.token("");
+            connector.tls(spec.tls());
+            process = ServerProcess.start(home, connector);
+        } catch (IOException | RuntimeException e) {
+            home.close();
+            throw e;
+        }
+    }
+
+    /** Switches users on, if the plan has them. */
+    void enableUsers() throws IOException {
+        if (plan.hasUsers(spec.label())) {
+            token = new Users(process.addresses().getFirst()).enable();
+            connector.token(token);
+        }
+    }
+
+    String label() {
+        return spec.label();
+    }
+
+    ServerProcess process() {
+        return process;
+    }
+
+    ServerHome home() {
+        return home;
+    }
+
+    /** The revision behind all that was filled in. */
+    long filledRevision() {
+        return 1 + fillRevisions;
+    }
+
+    void restart() throws IOException {
+        process.close();
+        process = ServerProcess.start(home, connector);
+    }
+
+    /** Puts the keys of a workload, unless they are there; returns whether it did. */
+    boolean fill(Workload workload, int round, Findings findings) throws IOException {
+        LoadShape shape = workload.shape(plan.shape());
+        if (!workload.needsData() || filled != null && filled.hasSameData(shape)) {
+            return false;
+        }
+        findings.progress(round, label(), "filling " + shape.keys() + " keys");
+        try (LoadGenerator load = connect(shape)) {
+            PhaseResult result = load.fill(FILL_LIMIT);
+            fillRevisions += result.requests();
+            if (result.errorCount() > 0) {
+                throw new IOException(label() + " did not take all keys: " + result.errors());
+            }
+        }
+        filled = shape;
+        return true;
+    }
+
+    /** Lets many clients ask, if the plan says so. */
+    void keepBusy(Workload workload) throws IOException {
+        if (!plan.busy().isZero()) {
+            try (LoadGenerator load = connect(workload.shape(plan.shape().busy()))) {
+                load.prepare(workload);
+                load.run(workload, plan.busy(), Long.MAX_VALUE);
+            }
+        }
+    }
+
+    /** Opens connections as this server wants them. */
+    LoadGenerator connect(LoadShape shape) throws IOException {
+        connector.token(token);
+        connector.tls(spec.tls());
+        return new LoadGenerator(connector, process.addresses(), shape);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (home) {
+            process.close();
+        }
+    }
+}

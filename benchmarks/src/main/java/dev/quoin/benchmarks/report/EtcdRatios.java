@@ -1,0 +1,50 @@
+package dev.quoin.benchmarks.report;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** CPU and p99 of each Quoin as a multiple of the etcd that is better in that figure. */
+record EtcdRatios(Collection<String> etcds, Collection<String> quoins) {
+    private static final List<Metric> METRICS = List.of(Metric.SERVER_CPU, Metric.P99);
+
+    /** @param runs by their name */
+    String picture(Map<String, Summary> runs) {
+        List<RatioPlot.Row> rows = new ArrayList<>();
+        runs.forEach((name, run) -> {
+            for (String title : run.titles()) {
+                List<Map<String, Double>> panels = METRICS.stream()
+                        .map(metric -> ratios(server -> run.median(title, server, metric)))
+                        .toList();
+                rows.add(new RatioPlot.Row(run.titles().size() == 1 ? name : name + ": " + brief(title), panels));
+            }
+        });
+        return RatioPlot.of(
+                "Quoin as a multiple of the better etcd; less is better",
+                List.of("CPU a request", "p99 of the latency"),
+                List.copyOf(quoins),
+                rows);
+    }
+
+    private static String brief(String title) {
+        return title.replace(", " + PhaseRow.WARM, "");
+    }
+
+    private Map<String, Double> ratios(Function<String, Optional<Median>> figure) {
+        Map<String, Double> ratios = new HashMap<>();
+        double best = etcds.stream()
+                .map(figure)
+                .flatMap(Optional::stream)
+                .mapToDouble(Median::value)
+                .min()
+                .orElse(0);
+        if (best > 0) {
+            quoins.forEach(quoin -> figure.apply(quoin).ifPresent(own -> ratios.put(quoin, own.value() / best)));
+        }
+        return ratios;
+    }
+}
