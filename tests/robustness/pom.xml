@@ -66,6 +66,8 @@
   </dependencies>
 
   <properties>
+    <!-- Two classes at a time: these tests mostly wait for elections and time-outs, and take longest of all. -->
+    <forkCount>2</forkCount>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

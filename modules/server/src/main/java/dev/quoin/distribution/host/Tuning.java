@@ -9,16 +9,14 @@ import dev.quoin.api.host.Knobs;
  *     single client pays for the calls
  * @param preloadLibraries libraries are loaded while the configuration is read. A start takes less time, and two
  *     threads more
- * @param preopenStore the store is opened while libraries are loaded. A start takes less time, and one thread more
  * @param trimMemory a node that has become quiet returns memory to the system. It stands still for one full collection
  */
-public record Tuning(int yieldMicros, boolean preloadLibraries, boolean preopenStore, boolean trimMemory) {
+public record Tuning(int yieldMicros, boolean preloadLibraries, boolean trimMemory) {
     /** Reads the knobs. */
     public static Tuning of(Knobs knobs) {
         return new Tuning(
                 knobs.number("server.yield-micros", 1000),
                 knobs.isOn("server.preload-libraries"),
-                knobs.isOn("server.preopen-store"),
                 knobs.isOn("server.trim-memory"));
     }
 }

@@ -115,7 +115,7 @@ final class NodeAssembly implements AutoCloseable {
             LibraryPreload.BASICS.await();
             MemberHome home = opened.add(memberHome());
             memberId = home.plan().identity().memberId();
-            StorePreopening store = opened.add(new StorePreopening(store(home), tuning));
+            StoreHome store = store(home);
             PeerTransport peers = opened.add(peers(home.plan().identity()));
             node = opened.add(node(home, store, peers));
             pages = pages();
@@ -225,7 +225,7 @@ final class NodeAssembly implements AutoCloseable {
         return new StoreHome(home.directory().store(), folder -> openBackend(opener, folder), opener::fits, reserve);
     }
 
-    private Node node(MemberHome home, StorePreopening store, PeerTransport peers) {
+    private Node node(MemberHome home, StoreHome store, PeerTransport peers) {
         BootstrapPlan plan = home.plan();
         PeerHub hub = new PeerHub(around.peers(peers));
         return new Node(

@@ -107,10 +107,6 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         return false;
     }
 
-    final Tuning tuning() {
-        return client.service().tuning();
-    }
-
     final LargePieces pieces() {
         return client.service().pieces();
     }

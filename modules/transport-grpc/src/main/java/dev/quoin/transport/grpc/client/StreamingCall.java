@@ -20,8 +20,6 @@ final class StreamingCall extends GrpcCall {
     private final boolean oneRequest;
 
     private final Backlog backlog = new Backlog(READY_BYTES);
-    /** The next small message may join these. Used by the thread that sends. */
-    private @Nullable SmallMessages together;
 
     // Of the event loop.
     private @Nullable CallListener listener;
@@ -148,43 +146,12 @@ final class StreamingCall extends GrpcCall {
             drop(message);
             return;
         }
-        int size = size(message);
-        backlog.add(MessageMemory.PREFIX + size);
+        backlog.add(MessageMemory.PREFIX + size(message));
         if (queue().isCurrent()) {
             sendOnLoop(message);
-        } else if (message instanceof ByteBuffer plain && size <= MessageMemory.SMALL && tuning().gatherMessages()) {
-            sendSmall(plain);
         } else {
-            // Later messages must not overtake this one.
-            together = null;
             queue().execute(() -> sendOnLoop(message));
         }
-    }
-
-    private void sendSmall(ByteBuffer message) {
-        SmallMessages begun = together;
-        if (begun == null || !begun.add(message)) {
-            // The next burst tends to be like the last one.
-            SmallMessages next = new SmallMessages(begun == null ? 0 : begun.size());
-            next.add(message);
-            together = next;
-            queue().execute(() -> sendTogether(next.take()));
-        }
-    }
-
-    private void sendTogether(ByteBuffer messages) {
-        if (isOver()) {
-            return;
-        }
-        long before = pendingBytes();
-        int size = messages.remaining();
-        beginResponse();
-        if (canSendNow(size)) {
-            sendNow(size).writeBytes(messages);
-        } else {
-            send(Unpooled.wrappedBuffer(messages));
-        }
-        tellReady(backlog.queued(size, pendingBytes() - before));
     }
 
     private void sendOnLoop(Object message) {

@@ -134,12 +134,15 @@ class AbuseIT {
         Duration time = attacks.size() > 1 ? Duration.ofSeconds(5) : EACH;
         double before = neighbours.p99Millis(attacks.size() > 1 ? SECOND : EACH);
         double during;
+        long percent;
         String begun;
         String ended;
         try (BackgroundCommand attacker = new Command(Attacker.command(attacks, targets)).background()) {
             begun = attacker.output()
                     .awaitLine(line -> line.startsWith("begun"), PATIENCE, "the beginning of the attack");
+            Duration used = processorTime(node);
             during = neighbours.p99Millis(time);
+            percent = 100 * processorTime(node).minus(used).toMillis() / time.toMillis();
             attacker.type("enough");
             ended = attacker.output().awaitLine(line -> line.startsWith("ended"), PATIENCE, "the end of the attack");
         }
@@ -150,12 +153,13 @@ class AbuseIT {
         }
         String what = (attacks.size() > 1 ? "all at a time" : attacks.getFirst() + " on " + targets.getFirst());
         System.out.printf(
-                "abuse: %-50s p99 %6.1f ms before, %6.1f during, %6.1f at most %d s after; at most %d MiB; %s, %s connections%n",
+                "abuse: %-50s p99 %6.1f ms before, %6.1f during, %6.1f at most %d s after; %d %% of a core, at most %d MiB; %s, %s connections%n",
                 what,
                 before,
                 during,
                 after,
                 (System.nanoTime() - over) / 1_000_000_000,
+                percent,
                 memory.peakMib(),
                 begun,
                 ended);
@@ -167,5 +171,11 @@ class AbuseIT {
             newcomer.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance(), StatusResponse.class);
         }
         return during / before;
+    }
+
+    private static Duration processorTime(Node node) {
+        return ProcessHandle.of(node.pid())
+                .flatMap(process -> process.info().totalCpuDuration())
+                .orElse(Duration.ZERO);
     }
 }
