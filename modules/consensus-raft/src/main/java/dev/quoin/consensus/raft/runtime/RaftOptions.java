@@ -100,7 +100,7 @@ record RaftOptions(
                         "write-window-bytes",
                         ConfigType.BYTES,
                         // enough to keep disks and members busy; more only waits in another place
-                        "64KiB",
+                        "160KiB",
                         "Bytes of writes that a leader has in flight while clients read; 0 for no limit.",
                         ConfigRange.between("0", "1GiB"))
                 .key(

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AdmissionTest {
     private static final int WRITES = 100;
     private static final String LARGE = "x".repeat((10 << 10) - 3);
-    /** The last one takes more than is left of 64 KiB. */
-    private static final int UNDER_WAY = 7;
+    /** They fill the usual window of 160 KiB. */
+    private static final int UNDER_WAY = 16;
 
     private SimCluster cluster = new SimCluster(1, new RaftProvider(), Map.of(), 3);
 
@@ -79,7 +79,7 @@ class AdmissionTest {
         leader.node().readIndex(new Answer<>());
         List<SimCluster.Proposal> proposals = new ArrayList<>();
         for (int i = 0; i < WRITES; i++) {
-            proposals.add(cluster.propose(leader, LARGE));
+            proposals.add(cluster.propose(leader, "%03d".formatted(i) + LARGE));
         }
         cluster.simulation().runFor(Duration.ofMillis(1));
         leader.stop();
