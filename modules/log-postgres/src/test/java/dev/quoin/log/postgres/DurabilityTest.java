@@ -69,6 +69,27 @@ class DurabilityTest {
         }
     }
 
+    /** As members of the first release notify, and as those of a table with the same name in another schema do. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1 2"})
+    void aNotificationThatPromisesNothingIsNotTrusted(String payload) {
+        try (PostgresServer primary = primary(SYNCHRONOUS);
+                PostgresServer standby = primary.standby("standby");
+                Client client = new Client(1, twoCopies(primary, "10m"));
+                Sql sql = new Sql(primary)) {
+            result(client.append(0, "a"));
+            assertThat(result(client.read(0))).containsExactly("a");
+            standby.kill();
+            CompletableFuture<List<String>> read = client.read(1);
+            sql.run("SET synchronous_commit = off; INSERT INTO quoin_log VALUES (2, 'b'); NOTIFY quoin_log, '" + payload
+                    + "'");
+            sql.awaitTrue(waitForStandby(1));
+            assertThat(read).isNotDone();
+            standby.start();
+            assertThat(result(read)).containsExactly("b");
+        }
+    }
+
     private static String waitForStandby(int sessions) {
         return "SELECT count(*) = " + sessions + " FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
     }

@@ -19,9 +19,15 @@ class FlagsTest {
     private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--[a-z][a-z0-9-]+");
     private static final Pattern COMMENT = Pattern.compile("(?m)^ *(/?\\*|//|#(?!!)).*$");
 
-    /** Of java, curl and helm. */
-    private static final Set<String> OF_OTHERS =
-            Set.of("--add-opens", "--enable-native-access", "--sun-misc-unsafe-memory-access", "--http2", "--set");
+    /** Of java, curl, helm and kube-apiserver. */
+    private static final Set<String> OF_OTHERS = Set.of(
+            "--add-opens",
+            "--enable-native-access",
+            "--sun-misc-unsafe-memory-access",
+            "--http2",
+            "--set",
+            "--etcd-servers",
+            "--etcd-servers-overrides");
 
     /** Pages say that they are refused, or take them as examples. */
     private static final Set<String> OF_NOBODY =
