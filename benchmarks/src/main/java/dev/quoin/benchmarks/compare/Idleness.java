@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
-/** What a server does without load. */
+/** Measures the CPU that a server uses without load. */
 final class Idleness {
     private Idleness() {}
 

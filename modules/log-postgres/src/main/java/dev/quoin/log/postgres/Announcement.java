@@ -3,7 +3,7 @@ package dev.quoin.log.postgres;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an appender tells all readers by a notification: a table is durable up to a position.
+ * The notification by which an appender tells all readers that a table is durable up to a position.
  *
  * @param table its OID. Tables of one name in several schemas share their channel
  */

@@ -10,7 +10,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
 /**
- * How far the log is known to be durable. That holds for one connection, because another one may lead to another
+ * The last position that is known to be durable. It holds for one connection, because another one may lead to another
  * server. For one thread.
  */
 final class DurableEnd {
@@ -23,7 +23,7 @@ final class DurableEnd {
     private final int patienceMillis;
     private long table;
     private long position;
-    /** Whether there may be records that nobody will announce. */
+    /** True while the table may have records that nobody will announce. */
     private boolean doubtful = true;
 
     DurableEnd(Database database, Connection connection, LogTable table, Durability durability) {
@@ -55,7 +55,7 @@ final class DurableEnd {
             } else {
                 listen();
                 if (position <= after && !doubtful) {
-                    // What was announced is old: it was overtaken, or the log has lost records.
+                    // The announcement is old. Another one overtook it, or the log has lost records.
                     requireTail(after);
                 }
             }

@@ -14,7 +14,7 @@ public final class SqlStates {
         return state == null || state.startsWith("08") || state.startsWith("57");
     }
 
-    /** Whether a commit has ended without its standbys. The text depends on the server's language. */
+    /** Recognises a commit that has ended without its standbys. The text would depend on the server's language. */
     public static boolean isCancelledWait(SQLWarning warning) {
         return "01000".equals(warning.getSQLState());
     }

@@ -153,7 +153,8 @@ class AbuseIT {
         }
         String what = (attacks.size() > 1 ? "all at a time" : attacks.getFirst() + " on " + targets.getFirst());
         System.out.printf(
-                "abuse: %-50s p99 %6.1f ms before, %6.1f during, %6.1f at most %d s after; %d %% of a core, at most %d MiB; %s, %s connections%n",
+                "abuse: %-50s p99 %6.1f ms before, %6.1f during, %6.1f at most %d s after; "
+                        + "%d %% of a core, at most %d MiB; %s, %s connections%n",
                 what,
                 before,
                 during,
