@@ -211,6 +211,16 @@ public final class RaftNode {
         return pairs;
     }
 
+    /** The index up to which the logs of all members are known to agree with this leader's. */
+    public long leastMatch() {
+        ProgressMap progress = raft.tracker.progress();
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < progress.size(); i++) {
+            least = Math.min(least, progress.at(i).match());
+        }
+        return least;
+    }
+
     /** This member's id. */
     public long id() {
         return raft.id;

@@ -268,6 +268,11 @@ final class RaftDriver {
                 || (applied < node.committed() && (reads.waitForEntries() || published.waitsForEntries()));
     }
 
+    /** The index up to which entries are applied here and, where this member leads, held by all others. */
+    long settledIndex() {
+        return node.role() == Role.LEADER ? Math.min(applied, node.leastMatch()) : applied;
+    }
+
     /** Returns true when a follower hears of the commit index a little later. */
     boolean keepsCommit() {
         return node.keepsCommit();

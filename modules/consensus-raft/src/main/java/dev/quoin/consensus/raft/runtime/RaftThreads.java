@@ -285,6 +285,9 @@ final class RaftThreads {
         RaftDriver running = driver;
         if (running != null) {
             running.round();
+            if (tuning.uncacheSettled()) {
+                log.uncache(running.settledIndex());
+            }
             reportsAwaited = !tuning.lazyReports() || running.waitsForReports();
             remindOfCommit(running.keepsCommit());
         }

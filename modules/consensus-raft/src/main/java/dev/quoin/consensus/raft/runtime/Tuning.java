@@ -14,9 +14,16 @@ import dev.quoin.api.host.Knobs;
  *     may be a tick old
  * @param restAlone a member that leads nobody ticks once in an election timeout. An idle member costs less; time limits
  *     end that much later
+ * @param uncacheSettled entries leave the memory once they are applied and no follower lacks them. The collector need
+ *     not copy them, and the heap stays small; a new leader reads from disk what a slow follower lacks
  */
 record Tuning(
-        int writeWindowBytes, boolean spareMessages, int commitDelayMicros, boolean lazyReports, boolean restAlone) {
+        int writeWindowBytes,
+        boolean spareMessages,
+        int commitDelayMicros,
+        boolean lazyReports,
+        boolean restAlone,
+        boolean uncacheSettled) {
     /** Reads the knobs. */
     static Tuning of(Knobs knobs, RaftOptions options) {
         return new Tuning(
@@ -24,6 +31,7 @@ record Tuning(
                 knobs.isOn("raft.spare-messages"),
                 knobs.number("raft.commit-delay-micros", 2000),
                 knobs.isOn("raft.lazy-reports"),
-                knobs.isOn("raft.rest-alone"));
+                knobs.isOn("raft.rest-alone"),
+                knobs.isOn("raft.uncache-settled"));
     }
 }

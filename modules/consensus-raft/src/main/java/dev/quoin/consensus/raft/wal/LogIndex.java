@@ -91,6 +91,11 @@ final class LogIndex {
         cache.dropBefore(mark.index() + 1);
     }
 
+    /** The entries up to an index leave the memory; they stay in the log. */
+    synchronized void uncache(long upTo) {
+        cache.dropBefore(upTo + 1);
+    }
+
     /** A segment is gone, and with it all before it. */
     synchronized void dropped(OpenSegment segment) {
         int gone = 0;

@@ -172,6 +172,11 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
+    /** Frees the memory of the entries up to an index, which must be flushed. They are read from disk afterwards. */
+    public void uncache(long upTo) {
+        index.uncache(upTo);
+    }
+
     /**
      * Takes entries, and a hard state if there is a new one. A mere advance of the commit index is not written before
      * something else is.

@@ -56,6 +56,23 @@ class LogStoreTest {
     }
 
     @Test
+    void entriesThatLeftTheMemoryAreReadFromDisk() {
+        LogStore log = open(disk);
+        List<Entry> entries = List.of(entry(1, 1, "a"), entry(1, 2, "b"));
+        log.append(entries, new HardState(1, 7, 0));
+        log.flush(true);
+        log.uncache(1);
+        assertThat(all(log).getFirst()).isNotSameAs(entries.getFirst());
+        assertThat(log.entries(2, 3, 700).getFirst()).isSameAs(entries.getLast());
+        log.uncache(9);
+        Entry later = entry(1, 3, "c");
+        log.append(List.of(later), null);
+        log.flush(true);
+        assertThat(log.entries(3, 4, 700).getFirst()).isSameAs(later);
+        assertThat(texts(all(log))).containsExactly("1/1/0/61", "2/1/0/62", "3/1/0/63");
+    }
+
+    @Test
     void aBatchCostsOneWriteAndOneSync() {
         LogStore log = open(disk);
         log.append(List.of(entry(1, 1, "warm")), new HardState(1, 1, 0));
