@@ -75,8 +75,11 @@ public final class Memtable {
             if (written != null) {
                 Map<byte[], Version> table = tables[ordinal];
                 written.forEach((key, value) -> {
-                    Version before = table.get(key);
-                    table.put(key, new Version(commit, value, before));
+                    // Most keys are new here, and need one search only.
+                    Version before = table.putIfAbsent(key, new Version(commit, value, null));
+                    if (before != null) {
+                        table.put(key, new Version(commit, value, before));
+                    }
                     int added = key.length + value.length + OVERHEAD;
                     bytes += added;
                     lastBytes += before == null ? added : value.length - before.value.length;
