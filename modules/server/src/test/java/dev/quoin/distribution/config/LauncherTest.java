@@ -162,6 +162,20 @@ class LauncherTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"25, true", "25.0.3, true", "28-ea, false", "250, false"})
+    void onlyAJavaThatKnowsItGetsTheOptionForTheInterpreter(String version, boolean given) throws Exception {
+        write("lib/shipped-plugins", "raft\n");
+        write("lib/jvm.options", "");
+        write("plugins/raft/raft.jar", "");
+        write("lib/aot/raft.aot", "");
+        write("jdk/release", "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"" + version + "\"\n");
+        Map<String, String> variables = Map.of("java", folder + "/jdk/bin/java", "command", "");
+        String java = run("choose memory jars module-path java-options", "\"$*\"", variables);
+        assertThat(java).contains("-XX:AOTCache=");
+        assertThat(java.contains("Tier0ProfileDelayFactor")).isEqualTo(given);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"LANG", "LC_ALL"})
     void jarsAreNamedInTheOrderOfTheirBytesAndTheLocaleIsKept(String variable) throws Exception {
         for (String file : List.of("ab.jar", "a-c.jar", "Z.jar", "jvm.options", "training/driver.jar")) {
