@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The state that the log is applied to.
  *
- * <p>Thread: one thread of the engine, the apply thread, calls all methods but five. The engine calls
+ * <p>Thread: one agent of the engine, the apply thread, calls all methods but five. The engine calls
  * {@link #appliedIndex} and {@link #membership} from {@link ConsensusProvider#open} on, before it applies anything;
  * {@link #leaderChanged}, {@link #contextForEtcd} and {@link #commandForEtcd} have rules of their own.
  *

@@ -38,6 +38,20 @@ public interface Agent extends AutoCloseable {
     }
 
     /**
+     * Hands over a task from another agent, which may have nothing more to do after its batch. The host may then run
+     * this agent's next batch on the caller's thread, instead of waking a thread. The caller's agent goes on running
+     * meanwhile, on another thread; its timers may be some milliseconds late.
+     *
+     * <p>The calling agent must never block, because the task may wait for the end of its batch. Neither agent may
+     * depend on which thread runs it.
+     *
+     * @return as {@link #offer}
+     */
+    default boolean offerNext(Runnable task) {
+        return offer(task);
+    }
+
+    /**
      * Runs a task once on this agent, after a delay.
      *
      * @param delayNanos nanoseconds from now; zero or less means as soon as possible

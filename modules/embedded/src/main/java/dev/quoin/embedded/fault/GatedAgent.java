@@ -21,6 +21,11 @@ record GatedAgent(Agent agent, Gate gate) implements Agent {
     }
 
     @Override
+    public boolean offerNext(Runnable task) {
+        return agent.offerNext(gated(task));
+    }
+
+    @Override
     public Timer schedule(long delayNanos, Runnable task) {
         return agent.schedule(delayNanos, gated(task));
     }

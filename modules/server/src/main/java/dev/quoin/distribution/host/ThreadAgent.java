@@ -1,36 +1,30 @@
 package dev.quoin.distribution.host;
 
 import dev.quoin.api.host.Agent;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import org.jctools.queues.MpscArrayQueue;
 
 /**
- * A platform thread with a bounded inbox. It sleeps only when it has nothing to do; handing it a task while it is awake
- * costs one compare-and-set and one read.
- *
- * <p>Before it sleeps and when it was woken, it lets others run first. Where processors are short, those hand over more
- * meanwhile, which is then done together. Where they are not, this costs a microsecond.
+ * An agent with a platform thread of its own. Handing it a task while that thread is awake costs one compare-and-set
+ * and a few reads. A batch may also run on another agent's thread: {@link Visits}.
  */
 final class ThreadAgent implements Agent {
-    private static final Runnable NOTHING = () -> {};
+    final Inbox inbox;
+    final Timers timers = new Timers();
+    final AgentThread thread;
+
+    /** Held for the time of a batch. It is contended only around a visit. */
+    final ReentrantLock running = new ReentrantLock();
+
+    /** The thread that new work wakes: the agent's own, or the one that stands in for it. */
+    volatile AgentThread serving;
+
+    volatile boolean closing;
 
     private final ThreadHost host;
     private final String name;
-    private final int capacity;
-    private final MpscArrayQueue<Runnable> inbox;
-    private final Timers timers = new Timers();
     private final Runnable afterBatch;
-    private final YieldStrategy yielding;
-    private final Thread thread;
-
-    /**
-     * Set before the thread looks into its inbox for the last time and sleeps; whoever adds to the inbox afterwards
-     * sees it and wakes it.
-     */
-    private volatile boolean asleep;
-
-    private volatile boolean closing;
+    private volatile boolean failed;
 
     ThreadAgent(ThreadHost host, String name, int capacity, Runnable afterBatch) {
         if (capacity < 1) {
@@ -38,16 +32,10 @@ final class ThreadAgent implements Agent {
         }
         this.host = host;
         this.name = name;
-        this.capacity = capacity;
-        this.yielding = new YieldStrategy(host.clock(), Tuning.of(host.knobs()));
-        // The queue rounds its capacity up to a power of two, and wants two at least.
-        this.inbox = new MpscArrayQueue<>(Math.max(2, capacity));
+        this.inbox = new Inbox(capacity);
         this.afterBatch = afterBatch;
-        this.thread = Thread.ofPlatform().name(name).daemon(true).unstarted(this::live);
-    }
-
-    void start() {
-        thread.start();
+        this.thread = new AgentThread(this, name, host.clock(), Tuning.of(host.knobs()));
+        this.serving = thread;
     }
 
     @Override
@@ -57,7 +45,7 @@ final class ThreadAgent implements Agent {
 
     @Override
     public boolean offer(Runnable task) {
-        if (closing || !inbox.offerIfBelowThreshold(task, capacity)) {
+        if (closing || !inbox.offer(task)) {
             return false;
         }
         wake();
@@ -66,11 +54,22 @@ final class ThreadAgent implements Agent {
 
     @Override
     public boolean offerLazily(Runnable task, BooleanSupplier urgent) {
-        if (closing || !inbox.offerIfBelowThreshold(task, capacity)) {
+        if (closing || !inbox.offer(task)) {
             return false;
         }
         // Were it to fill up while the thread sleeps, others would be refused.
-        if (urgent.getAsBoolean() || inbox.size() > capacity / 2) {
+        if (urgent.getAsBoolean() || inbox.isHalfFull()) {
+            wake();
+        }
+        return true;
+    }
+
+    @Override
+    public boolean offerNext(Runnable task) {
+        if (closing || !inbox.offer(task)) {
+            return false;
+        }
+        if (!(Thread.currentThread() instanceof AgentThread caller && caller.visits.plan(this))) {
             wake();
         }
         return true;
@@ -79,114 +78,65 @@ final class ThreadAgent implements Agent {
     @Override
     public Timer schedule(long delayNanos, Runnable task) {
         Timer timer = timers.add(host.clock().nanoTime() + Math.max(0, delayNanos), task);
-        if (!isCurrent()) {
-            wake();
-        }
+        wake();
         return timer;
     }
 
     @Override
     public boolean isCurrent() {
-        return Thread.currentThread() == thread;
+        return running.isHeldByCurrentThread();
     }
 
     @Override
     public void close() {
         closing = true;
-        if (isCurrent()) {
-            return;
-        }
-        wake();
-        boolean interrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+        thread.wake();
+        if (!isCurrent() && Thread.currentThread() != thread) {
+            thread.awaitEnd();
         }
     }
 
-    /**
-     * Only the first of many offers pays for waking the thread. Two at once may; the second finds it awake, which does
-     * no harm.
-     */
-    private void wake() {
-        if (asleep) {
-            asleep = false;
-            LockSupport.unpark(thread);
+    /** The agent's own thread looks for work before it sleeps, also after a visit; so it wakes nobody. */
+    void wake() {
+        if (Thread.currentThread() != thread) {
+            serving.wake();
         }
     }
 
-    private void live() {
+    /** Runs what is due and what waits, and says whether there was any. The caller holds {@link #running}. */
+    boolean batch() {
+        if (failed) {
+            return false;
+        }
         try {
-            while (!closing) {
-                if (!work()) {
-                    yielding.yield();
-                    sleep();
-                }
+            boolean worked = timers.runDue(host.clock());
+            worked |= inbox.drain();
+            if (worked) {
+                afterBatch.run();
             }
-            seal();
+            return worked;
         } catch (Throwable failure) {
-            host.fatal("a task of thread " + name + " failed: " + failure, failure);
+            fail(failure);
+            return false;
         }
     }
 
-    /**
-     * Runs what was accepted and leaves the inbox full for ever, so that an offer which did not notice in time that the
-     * agent closes is either run or refused.
-     */
-    private void seal() {
-        boolean sealed;
-        do {
-            sealed = true;
-            while (inbox.offerIfBelowThreshold(NOTHING, capacity)) {}
-            for (int i = 0; i < capacity; i++) {
-                Runnable task = inbox.poll();
-                if (task != null) {
-                    task.run();
-                }
-                sealed &= task == NOTHING && inbox.offerIfBelowThreshold(NOTHING, capacity);
+    /** Runs the last tasks, and keeps {@link #running} for ever. */
+    void end() {
+        running.lock();
+        try {
+            if (!failed) {
+                inbox.seal(afterBatch);
             }
-            afterBatch.run();
-        } while (!sealed);
+        } catch (Throwable failure) {
+            fail(failure);
+        }
     }
 
-    private boolean work() {
-        boolean worked = timers.runDue(host.clock());
-        worked |= drain() > 0;
-        if (worked) {
-            afterBatch.run();
-        }
-        return worked;
-    }
-
-    /** Runs what is waiting, at most one inbox full, so that timers and the end of the batch are never starved. */
-    private int drain() {
-        int done = 0;
-        for (Runnable task; done < capacity && (task = inbox.poll()) != null; done++) {
-            task.run();
-        }
-        return done;
-    }
-
-    private void sleep() {
-        asleep = true;
-        // Between here and parking, whoever adds something sees that we are asleep, and parking then returns at once.
-        if (inbox.isEmpty() && !closing) {
-            long nanos = timers.nanosToNext(host.clock());
-            if (nanos > 0) {
-                LockSupport.parkNanos(this, nanos);
-                // Threads that add something from here on need not wake it again.
-                asleep = false;
-                yielding.yield();
-            }
-        }
-        asleep = false;
-        // An interrupt means nothing here, but would keep the thread from sleeping and close the files it touches.
-        Thread.interrupted();
+    private void fail(Throwable failure) {
+        failed = true;
+        closing = true;
+        thread.wake();
+        host.fatal("a task of thread " + name + " failed: " + failure, failure);
     }
 }

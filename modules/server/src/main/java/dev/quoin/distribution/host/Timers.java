@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timers of one agent: added and cancelled by any thread, run by the agent's. The next due time can be read without
- * the lock.
+ * The timers of one agent: added and cancelled by any thread, run in the agent's batches. The next due time can be read
+ * without the lock.
  */
 final class Timers {
     /** Far enough to mean never, near enough that differences to it do not overflow. */
@@ -68,6 +68,10 @@ final class Timers {
             entry.task.run();
         }
         return ran;
+    }
+
+    boolean isEmpty() {
+        return !any;
     }
 
     /** How long until the next one is due. */

@@ -17,14 +17,14 @@ public final class Handover {
     }
 
     public void add(Runnable work) {
-        if (!waiting.isEmpty() || !agent.offer(work)) {
+        if (!waiting.isEmpty() || !agent.offerNext(work)) {
             waiting.add(work);
         }
     }
 
     /** Tries again; to be called whenever the agent has reported something. */
     public void resume() {
-        while (!waiting.isEmpty() && agent.offer(waiting.peek())) {
+        while (!waiting.isEmpty() && agent.offerNext(waiting.peek())) {
             waiting.remove();
         }
     }
