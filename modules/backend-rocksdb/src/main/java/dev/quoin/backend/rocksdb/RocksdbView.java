@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDBException;
 
 /** A view of a shared snapshot. */
@@ -22,6 +23,8 @@ class RocksdbView extends Guarded implements ReadView {
         this.store = store;
         this.shared = shared;
         open();
+        // RocksDB would count comparisons and bytes for this thread, which nobody asks for.
+        store.db().setPerfLevel(PerfLevel.DISABLE);
     }
 
     @Override

@@ -79,10 +79,11 @@ final class CallOpener implements StreamOpener {
     @Override
     public Http2Stream open(Http2Connection connection, int streamId, RequestHeaders headers) {
         ConnectionProtocol other = http;
-        if (other != null && !isGrpc(headers)) {
+        boolean grpc = isGrpc(headers);
+        if (other != null && !grpc) {
             return new HttpStream(connection, streamId, client, other, headers);
         }
-        byte[] refusal = checkHttp(headers);
+        byte[] refusal = checkHttp(headers, grpc);
         if (refusal != null) {
             return new RefusedCall(connection, streamId, refusal);
         }
@@ -121,8 +122,8 @@ final class CallOpener implements StreamOpener {
         return new StreamingCall(this, connection, streamId, head, streaming.kind(), streaming.handler());
     }
 
-    private static byte @Nullable [] checkHttp(RequestHeaders headers) {
-        if (!isGrpc(headers)) {
+    private static byte @Nullable [] checkHttp(RequestHeaders headers, boolean grpc) {
+        if (!grpc) {
             CharSequence contentType = headers.value(CONTENT_TYPE);
             String given = contentType == null ? "" : contentType.toString();
             return Responses.trailersOnly(
@@ -139,6 +140,10 @@ final class CallOpener implements StreamOpener {
     /** {@code application/grpc}, alone or with a message format ({@code +proto}) or parameters behind it. */
     private static boolean isGrpc(RequestHeaders headers) {
         CharSequence contentType = headers.value(CONTENT_TYPE);
+        // The usual spelling, which is compared in words instead of letter by letter.
+        if (GRPC.equals(contentType)) {
+            return true;
+        }
         int length = GRPC.length();
         if (contentType == null || !AsciiString.regionMatches(contentType, true, 0, GRPC, 0, length)) {
             return false;
