@@ -111,6 +111,11 @@ final class LoadOptions {
     Duration idle = Duration.ZERO;
 
     @Option(
+            names = "--without-restart",
+            description = "do not start each server again on its data at the end of its turn, which saves that time")
+    boolean withoutRestart;
+
+    @Option(
             names = "--profile",
             description =
                     "repeat each workload once with a profiler on, for servers that are JVMs, and show where the CPU goes")
@@ -156,6 +161,7 @@ final class LoadOptions {
                 time,
                 requests,
                 idle,
+                !withoutRestart,
                 superseded,
                 profile,
                 members,

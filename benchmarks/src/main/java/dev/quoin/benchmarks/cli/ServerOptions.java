@@ -20,6 +20,7 @@ final class ServerOptions {
             "--cold",
             "--busy",
             "--idle",
+            "--without-restart",
             "--profile",
             "--members",
             "--keep-running",

@@ -15,6 +15,7 @@ import java.util.List;
  * @param time the longest that a measured phase takes
  * @param requests the most requests of a measured phase
  * @param idle how long a server is watched without load; zero for not at all
+ * @param restart whether a server is started again on its data at the end, to measure that
  * @param superseded how many revisions a measured compaction removes
  * @param profile whether to repeat each workload with the profiler, for servers that are JVMs
  * @param members how many members each server has
@@ -32,6 +33,7 @@ public record Plan(
         Duration time,
         long requests,
         Duration idle,
+        boolean restart,
         long superseded,
         boolean profile,
         int members,
@@ -92,6 +94,7 @@ public record Plan(
                 brief,
                 Long.MAX_VALUE,
                 Duration.ZERO,
+                false,
                 keys,
                 false,
                 members,

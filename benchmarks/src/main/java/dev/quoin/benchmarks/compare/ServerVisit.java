@@ -49,7 +49,7 @@ final class ServerVisit {
                 fresh = false;
             }
             ServerRow rest = atRest(server, startMillis);
-            if (!plan.hasUsers(spec.label())) {
+            if (plan.restart() && !plan.hasUsers(spec.label())) {
                 server.restart();
                 rest = rest.restarted(startMillis(server));
             }

@@ -41,6 +41,14 @@ class CompareEtcdTest {
     }
 
     @Test
+    void aRestartCanBeLeftOut() throws IOException {
+        Report report = run("--compare etcd=PEER --workload put --rounds 1 --idle 0s --without-restart");
+        assertThat(report.states())
+                .singleElement()
+                .satisfies(state -> assertThat(state.restartMillis()).isNull());
+    }
+
+    @Test
     void everyServerHasItsTurnInEveryRound() throws IOException {
         Report report = run("--compare etcd=PEER,same=PEER/etcd --server-flag same=--max-txn-ops=200 --tls same "
                 + "--workload put,get --rounds 2 --cold 50 --idle 0s");
