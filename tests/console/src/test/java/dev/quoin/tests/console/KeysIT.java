@@ -89,6 +89,14 @@ class KeysIT {
         return visit.page().locator("pre.value");
     }
 
+    /** The shown value has the same label until the editor takes its place. */
+    private Locator editor() {
+        return visit.page()
+                .getByRole(
+                        AriaRole.TEXTBOX,
+                        new Page.GetByRoleOptions().setName("Value").setExact(true));
+    }
+
     @Test
     void theTreeOpensByPages() {
         visit.item("/registry/").click();
@@ -161,9 +169,7 @@ class KeysIT {
         cluster.put("/app/shared", "old");
         visit.open(address("/app/shared"));
         visit.button("Edit").click();
-        visit.page()
-                .getByLabel("Value", new Page.GetByLabelOptions().setExact(true))
-                .fill("mine");
+        editor().fill("mine");
         cluster.put("/app/shared", "theirs");
         visit.button("Put").click();
         visit.confirm("Put");
@@ -188,9 +194,7 @@ class KeysIT {
                 .getByLabel("Key", new Page.GetByLabelOptions().setExact(true))
                 .fill("/app/new");
         visit.button("Write its value").click();
-        visit.page()
-                .getByLabel("Value", new Page.GetByLabelOptions().setExact(true))
-                .fill("fresh");
+        editor().fill("fresh");
         visit.button("Put").click();
         visit.confirm("Put");
         assertThat(value()).hasText("fresh");

@@ -118,7 +118,8 @@ record Putters(Ports ports, Authority authority, Path folder, Path launcher) {
         List<String> words =
                 new ArrayList<>(List.of(launcher.resolveSibling("quoinctl").toString()));
         words.add("--endpoints=" + (authority == null ? "http" : "https") + "://" + ports.clientEndpoint());
-        words.add("--command-timeout=20s");
+        // A login counts as dialling, and a young process on a busy machine takes seconds for it.
+        words.addAll(List.of("--dial-timeout=20s", "--command-timeout=20s"));
         if (login.certificate() != null) {
             login.certificate().write(folder, "shown");
             words.add("--cacert=" + folder.resolve("ca.crt"));
