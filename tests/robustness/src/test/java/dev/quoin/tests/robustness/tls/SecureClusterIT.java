@@ -150,10 +150,7 @@ class SecureClusterIT {
                         .certificate(SecureMembers.PEER_NAME)
                         .hosts("nobody.invalid")
                         .issue());
-        wrong.forEach((reason, shown) -> {
-            assertThat(Handshake.isAccepted(port, shown, authority)).as(reason).isFalse();
-            awaitReason("", reason);
-        });
+        wrong.forEach((reason, shown) -> awaitRefusedMember(port, reason, shown));
         awaitAccepted(port);
     }
 
@@ -204,27 +201,37 @@ class SecureClusterIT {
         assertThat(accepted).as("a member with the right certificate is let in").isTrue();
     }
 
+    /** A handshake that is cut off for its time leaves no reason in the log, so a member may have to come again. */
+    private void awaitRefusedMember(int port, String reason, IssuedCertificate shown) {
+        awaitRefusal(
+                "refused a peer",
+                reason,
+                () -> assertThat(Handshake.isAccepted(port, shown, authority))
+                        .as(reason)
+                        .isFalse());
+    }
+
     /** The node logs one refusal in a second, so a client may have to come again before its reason is told. */
     private void awaitRefusedClient(String reason, IssuedCertificate shown) {
+        awaitRefusal(
+                "rejected connection on client endpoint",
+                reason,
+                () -> assertThatThrownBy(() -> put(shown))
+                        .as(reason)
+                        .extracting(error -> Status.fromThrowable(error).getCode())
+                        .isEqualTo(Status.Code.UNAVAILABLE));
+    }
+
+    private void awaitRefusal(String message, String reason, Runnable refusedAttempt) {
         String quoted = reason.replace("\"", "\\\"");
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         boolean told = false;
         while (!told && System.nanoTime() < deadline) {
-            assertThatThrownBy(() -> put(shown))
-                    .as(reason)
-                    .extracting(error -> Status.fromThrowable(error).getCode())
-                    .isEqualTo(Status.Code.UNAVAILABLE);
+            refusedAttempt.run();
             told = members.node(0).log().soFar().stream()
-                    .anyMatch(line -> line.contains("rejected connection on client endpoint") && line.contains(quoted));
+                    .anyMatch(line -> line.contains(message) && line.contains(quoted));
         }
         assertThat(told).as("a refusal in the log: " + reason).isTrue();
-    }
-
-    private void awaitReason(String line, String reason) {
-        String quoted = reason.replace("\"", "\\\"");
-        members.node(0)
-                .log()
-                .awaitLine(text -> text.contains(line) && text.contains(quoted), PATIENCE, "a refusal: " + reason);
     }
 
     private static String serial(IssuedCertificate issued) {
