@@ -12,14 +12,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The Chromium of this machine: the one that {@code -Dquoin.chromium=FILE} names, otherwise the first on PATH. */
+/** The Chromium of this machine: the one that {@code -Dquoin.chromium=FILE} names, otherwise one on PATH. */
 final class Chromium implements AutoCloseable {
     static final String MISSING = "no Chromium: install the package chromium, or name one by -Dquoin.chromium=FILE";
 
     /** Longer than anything that is waited for takes on a slow machine. */
     static final double PATIENCE_MILLIS = 30_000;
 
-    private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
+    /** The headless shell draws pages as the whole browser does, but no bars and menus around them. */
+    private static final List<String> NAMES =
+            List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
+
     private static final List<String> QUIET = List.of(
             "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run");
 
@@ -43,8 +46,9 @@ final class Chromium implements AutoCloseable {
         if (!named.isEmpty()) {
             return Optional.of(Path.of(named));
         }
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))
+        String[] folders = System.getenv().getOrDefault("PATH", "").split(File.pathSeparator);
+        return NAMES.stream()
+                .flatMap(name -> Stream.of(folders).map(folder -> Path.of(folder, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
     }
