@@ -41,6 +41,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +61,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** TLS with ALPN, client certificates, and certificates that change while the server runs. */
 final class TlsTest {
     private static final String METHOD = "/quoin.test.Kit/Who";
+
+    /** Keytool takes a second for each, so the tests share them. */
+    private static final Map<String, KeyPair> MADE = new HashMap<>();
 
     @TempDir
     private Path folder;
@@ -92,6 +96,14 @@ final class TlsTest {
     }
 
     private KeyPair keyPair(String name, String curve) throws Exception {
+        String which = name + " " + curve;
+        if (!MADE.containsKey(which)) {
+            MADE.put(which, newKeyPair(name, curve));
+        }
+        return MADE.get(which);
+    }
+
+    private KeyPair newKeyPair(String name, String curve) throws Exception {
         Path file = folder.resolve(name + ".p12");
         String keytool =
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
