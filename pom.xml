@@ -137,9 +137,9 @@
 
     <!-- what a JVM that runs our code needs; the launcher passes the same -->
     <quoin.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</quoin.jvm.args>
-    <!-- Where tests compute much and encrypt nothing, one compiler is cheaper than two: -XX:TieredStopAtLevel=1.
-         Encryption is fast by the second only. -->
-    <quoin.test.compiler />
+    <!-- Java's second compiler costs the tests of most modules more than it saves them. A module empties this where its
+         tests encrypt much, which is fast by the second compiler only, or look for races in the code that it makes. -->
+    <quoin.test.compiler>-XX:TieredStopAtLevel=1</quoin.test.compiler>
     <!-- A test is chosen by its name, and most modules on the way to it have none of that name. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -691,6 +691,18 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.15.0</version>
+          <dependencies>
+            <dependency>
+              <groupId>org.codehaus.plexus</groupId>
+              <artifactId>plexus-compiler-javac-errorprone</artifactId>
+              <version>2.16.2</version>
+            </dependency>
+            <dependency>
+              <groupId>com.google.errorprone</groupId>
+              <artifactId>error_prone_core</artifactId>
+              <version>${error-prone.version}</version>
+            </dependency>
+          </dependencies>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -721,11 +733,16 @@
               <configuration>
                 <!-- Tests are compiled and run on the class path: they sit in the package they test. -->
                 <useModulePath>false</useModulePath>
+                <!-- This compiler loads Error Prone once for the whole build, where javac loads it anew for each module.
+                     It cannot load NullAway, which tests go without. -->
+                <compilerId>javac-with-errorprone</compilerId>
+                <annotationProcessorPaths combine.self="override"/>
                 <compilerArgs>
                   <arg>-Xlint:all,-classfile,-exports,-missing-explicit-ctor,-options,-path,-processing,-serial</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:NullAway:OFF</arg>
+                  <arg>-XepDisableWarningsInGeneratedCode</arg>
+                  <arg>-XepExcludedPaths:.*/target/generated-(test-)?sources/.*</arg>
                 </compilerArgs>
               </configuration>
             </execution>

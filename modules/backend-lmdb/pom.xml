@@ -15,6 +15,11 @@
   <name>Quoin: backend-lmdb</name>
   <description>The storage backend on LMDB.</description>
 
+  <properties>
+    <!-- Both compilers: these tests encrypt much. -->
+    <quoin.test.compiler/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.quoin</groupId>

@@ -15,6 +15,11 @@
   <name>Quoin: backend-mapdb</name>
   <description>The storage backend on MapDB, in pure Java.</description>
 
+  <properties>
+    <!-- Both compilers: these tests encrypt much. -->
+    <quoin.test.compiler/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.quoin</groupId>

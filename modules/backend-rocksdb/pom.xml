@@ -15,6 +15,11 @@
   <name>Quoin: backend-rocksdb</name>
   <description>The storage backend on RocksDB.</description>
 
+  <properties>
+    <!-- Both compilers: these tests encrypt much. -->
+    <quoin.test.compiler/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.quoin</groupId>

@@ -15,6 +15,11 @@
   <name>Quoin: backend-support</name>
   <description>Parts that most storage backends need, for authors of backends to build on and to bundle.</description>
 
+  <properties>
+    <!-- Both compilers: these tests encrypt much. -->
+    <quoin.test.compiler/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.quoin</groupId>

@@ -15,6 +15,11 @@
   <name>Quoin: consensus-raft</name>
   <description>Our Raft: a pure algorithm, a log, a runtime.</description>
 
+  <properties>
+    <!-- Both compilers: these tests look for races between threads. -->
+    <quoin.test.compiler/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.quoin</groupId>

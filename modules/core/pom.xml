@@ -15,6 +15,11 @@
   <name>Quoin: core</name>
   <description>The product: MVCC, transactions, watch, lease, auth rules, the apply loop. Knows no plugin.</description>
 
+  <properties>
+    <!-- Both compilers: these tests look for races between threads. -->
+    <quoin.test.compiler/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.quoin</groupId>

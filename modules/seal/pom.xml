@@ -15,6 +15,11 @@
   <name>Quoin: seal</name>
   <description>Encryption at rest: keys of the operator, of files and of stores, and encrypted files.</description>
 
+  <properties>
+    <!-- Both compilers: these tests encrypt much. -->
+    <quoin.test.compiler/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.quoin</groupId>

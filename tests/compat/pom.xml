@@ -77,7 +77,6 @@
   </dependencies>
 
   <properties>
-    <quoin.test.compiler>-XX:TieredStopAtLevel=1</quoin.test.compiler>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

@@ -21,6 +21,12 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Command {
 
+    /**
+     * Most nodes of a test live for seconds, in which Java's second compiler takes a sixth of their processor time and
+     * gives nothing back. {@code ./quoin test} empties the property, so long runs have nodes as operators do.
+     */
+    private static final String JAVA_OPTIONS = System.getProperty("quoin.tests.java", "-XX:TieredStopAtLevel=1");
+
     private final List<String> words;
     private final Map<String, String> environment = new LinkedHashMap<>();
 
@@ -90,6 +96,7 @@ public final class Command {
         ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(words));
         builder.environment().keySet().removeIf(Command::aboutServers);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("QUOIN_JAVA_OPTS", JAVA_OPTIONS);
         builder.environment().putAll(environment);
         try {
             return Leftovers.watch(builder.start());

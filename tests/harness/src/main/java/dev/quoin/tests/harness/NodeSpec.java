@@ -64,6 +64,11 @@ public final class NodeSpec {
         return this;
     }
 
+    /** Leaves Java's options to the launcher in short runs too, for tests of load and of memory. */
+    public NodeSpec withBothCompilers() {
+        return environment("QUOIN_JAVA_OPTS", "");
+    }
+
     public ServerProgram program() {
         return program;
     }

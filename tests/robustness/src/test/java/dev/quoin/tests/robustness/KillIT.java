@@ -33,7 +33,8 @@ class KillIT {
     void keepsWhatItAcknowledged() throws InterruptedException {
         System.out.println("rounds of kill -9: " + ROUNDS + ", -Dquoin.kill.seed=" + SEED);
         Random random = new Random(SEED);
-        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"));
+        NodeSpec spec =
+                NodeSpec.of(ServerProgram.underTest(), folder.resolve("data")).withBothCompilers();
         for (int round = 1; round <= ROUNDS; round++) {
             killOnce(spec, round, random);
         }

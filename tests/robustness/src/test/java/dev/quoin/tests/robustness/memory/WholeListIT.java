@@ -35,6 +35,7 @@ class WholeListIT {
     @Test
     void arrivesWhole() throws InterruptedException {
         NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"))
+                .withBothCompilers()
                 .flag("--quota-backend-bytes", Long.toString(8L << 30))
                 .environment("QUOIN_GRPC_MAX_LARGE_RESPONSES", ANSWERS);
         try (Node node = spec.start();

@@ -55,7 +55,8 @@ class OverloadIT {
 
     @Test
     void keepsItsPromisesWhenAskedForTooMuch() {
-        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"));
+        NodeSpec spec =
+                NodeSpec.of(ServerProgram.underTest(), folder.resolve("data")).withBothCompilers();
         Map<ByteString, Long> acknowledged = new HashMap<>();
         try (Node node = spec.start();
                 ApiClient client = ApiClient.apart(node.ports(), PATIENCE);
