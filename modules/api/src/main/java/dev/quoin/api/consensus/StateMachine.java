@@ -5,9 +5,10 @@ import java.util.List;
 /**
  * The state that the log is applied to.
  *
- * <p>Thread: one agent of the engine, the apply thread, calls all methods but five. The engine calls
+ * <p>Thread: one agent of the engine, the apply thread, calls all methods but six. The engine calls
  * {@link #appliedIndex} and {@link #membership} from {@link ConsensusProvider#open} on, before it applies anything;
- * {@link #leaderChanged}, {@link #contextForEtcd} and {@link #commandForEtcd} have rules of their own.
+ * {@link #leaderChanged}, {@link #progress}, {@link #contextForEtcd} and {@link #commandForEtcd} have rules of their
+ * own.
  *
  * <p>Blocks: every method may, except {@link #leaderChanged}; the engine applies nothing meanwhile.
  *
@@ -33,6 +34,17 @@ public interface StateMachine {
      *     life of a state machine.
      */
     void apply(List<Entry> entries);
+
+    /**
+     * Returns a counter that rises while a long call of {@link #apply} makes progress. The engine compares successive
+     * values to tell a busy state machine from a stalled one, and may move leadership away from a stalled one. A state
+     * machine whose calls are always short can keep the default.
+     *
+     * <p>Thread: any. Blocks: no.
+     */
+    default long progress() {
+        return 0;
+    }
 
     /**
      * Applies a membership change, or vetoes it. The decision must follow from the state at this index alone, so that
