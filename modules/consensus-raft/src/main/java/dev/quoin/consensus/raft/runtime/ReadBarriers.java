@@ -41,7 +41,7 @@ final class ReadBarriers {
 
         private List<Completion<Long>> reads;
         private final long begun;
-        private long requestId;
+        private long firstId;
         private long asked;
         private long index;
 
@@ -81,20 +81,29 @@ final class ReadBarriers {
     void begin(RaftNode node, long now) {
         if (underWay == Round.NONE && !waiting.isEmpty()) {
             underWay = new Round(waiting, now);
+            underWay.firstId = nextId;
             waiting = new ArrayList<>();
             ask(node, now);
         }
     }
 
-    /** The answer of a round; of an earlier attempt, if late. */
+    /**
+     * Takes the response to any attempt of the current round. Each attempt was sent after the round's reads began, so
+     * each response is valid for them. On a slow link, responses arrive only after the next attempt.
+     */
     void answered(ReadState answer) {
-        if (underWay != Round.NONE && answer.requestId() == underWay.requestId) {
+        if (underWay != Round.NONE && isOfCurrentRound(answer.requestId())) {
             Round answered = underWay;
             underWay = Round.NONE;
             answered.index = answer.index();
             confirmed.add(answered);
             answered.releaseConfirmations();
         }
+    }
+
+    /** IDs start at a random value, so they may wrap around. */
+    private boolean isOfCurrentRound(long id) {
+        return Long.compareUnsigned(id - underWay.firstId, nextId - underWay.firstId) < 0;
     }
 
     /** Whether reads wait for entries to be applied. */
@@ -143,8 +152,7 @@ final class ReadBarriers {
     }
 
     private void ask(RaftNode node, long now) {
-        underWay.requestId = nextId++;
         underWay.asked = now;
-        node.readIndex(underWay.requestId);
+        node.readIndex(nextId++);
     }
 }
