@@ -261,6 +261,11 @@ public final class RaftNode {
         return raft.log.lastIndex();
     }
 
+    /** Returns true on a leader whose log may hold a membership change that it has not applied. */
+    public boolean hasPendingConfChange() {
+        return raft.pendingConfIndex > applied();
+    }
+
     /** The configuration it goes by. */
     public ConfState config() {
         return raft.tracker.config();

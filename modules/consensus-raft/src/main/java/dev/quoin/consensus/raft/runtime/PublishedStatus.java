@@ -22,8 +22,11 @@ final class PublishedStatus {
     private final long maxApplyGap;
     private ConfState shownConfig = ConfState.EMPTY;
     private Membership membership = Membership.empty();
-    private long leadingTerm;
-    private long leadingFrom;
+    private long aloneTerm;
+
+    /** The end of the log when this member became the only voter and leader. */
+    private long aloneFrom;
+
     private boolean alone;
     private MatchIndexes matches = new MatchIndexes(0, new long[0]);
     private volatile ConsensusStatus status;
@@ -120,12 +123,7 @@ final class PublishedStatus {
 
     void publish(RaftNode node, long applied) {
         boolean leads = node.role() == Role.LEADER;
-        if (leads && leadingTerm != node.term()) {
-            // A new leader's first entry lies at or before the end of its log; with it, all of earlier terms are
-            // committed.
-            leadingTerm = node.term();
-            leadingFrom = node.lastIndex();
-        }
+        boolean wasAlone = alone && aloneTerm == node.term();
         ConfState config = node.config();
         if (!config.equals(shownConfig)) {
             shownConfig = config;
@@ -135,7 +133,14 @@ final class PublishedStatus {
                 && !config.isJoint()
                 && config.voters().size() == 1
                 && config.voters().contains(node.id());
-        readSafe = alone && applied >= leadingFrom;
+        if (alone && !wasAlone) {
+            // An earlier leader, or a voter that was just removed, may have acknowledged any entry up to here.
+            aloneTerm = node.term();
+            aloneFrom = node.lastIndex();
+        }
+        // A new voter may apply its promotion first and acknowledge writes. The change is committed in a later round
+        // than it is appended, so this flag is cleared before any other member can apply it.
+        readSafe = alone && applied >= aloneFrom && !node.hasPendingConfChange();
         long gap = node.committed() - applied;
         overloadedForUrgent = gap > URGENT_SHARE * maxApplyGap;
         overloaded = gap > maxApplyGap;

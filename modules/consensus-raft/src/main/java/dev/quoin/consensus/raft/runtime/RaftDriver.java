@@ -54,6 +54,10 @@ final class RaftDriver {
     private final ElectionLog elections;
     private long applied;
     private long handedOut;
+
+    /** The index of the last snapshot whose configuration the algorithm has adopted. */
+    private long restoredIndex;
+
     private long writtenCommit;
     private long toldTerm;
     private long toldLeader;
@@ -205,7 +209,8 @@ final class RaftDriver {
 
     void applied(ApplyReport report) {
         for (ChangeDecision decision : report.changes()) {
-            if (decision.accepted()) {
+            // A snapshot can overtake the apply thread. Its configuration already includes all earlier changes.
+            if (decision.accepted() && decision.index() > restoredIndex) {
                 history.put(decision.index(), node.applyConfChange(decision.change()));
             }
         }
@@ -303,7 +308,8 @@ final class RaftDriver {
         }
         if (ready.append() != null) {
             Snapshot snapshot = ready.append().snapshot();
-            if (snapshot != null && arrived != null && snapshot.index() == arrived.index()) {
+            if (snapshot != null) {
+                restoredIndex = snapshot.index();
                 arrived = null;
             }
             work.append(ready.append()).forEach(this::deliver);

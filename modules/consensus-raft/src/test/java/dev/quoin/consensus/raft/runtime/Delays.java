@@ -1,0 +1,38 @@
+package dev.quoin.consensus.raft.runtime;
+
+import dev.quoin.testkit.consensus.SimMember;
+import dev.quoin.testkit.host.SimDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+
+/** Blocks single threads of a simulated member in virtual time. */
+final class Delays {
+    private static final long STEP_NANOS = Duration.ofMillis(20).toNanos();
+
+    private Delays() {}
+
+    /** Blocks the thread that calls this. */
+    static void block(SimMember member, Duration time) {
+        SimDisk disk = member.host().disk();
+        long end = member.host().simulation().now() + time.toNanos();
+        disk.setMaxSyncNanos(STEP_NANOS);
+        try {
+            while (member.host().simulation().now() < end) {
+                disk.syncDirectory(SimMember.DIRECTORY);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        disk.setMaxSyncNanos(0);
+    }
+
+    /** Blocks the apply thread when it reaches a command. */
+    static void blockApplyAt(SimMember member, String command, Duration time) {
+        member.machine().onCommand(applied -> {
+            if (applied.equals(command)) {
+                block(member, time);
+            }
+        });
+    }
+}
