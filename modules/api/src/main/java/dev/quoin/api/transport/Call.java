@@ -81,6 +81,17 @@ public interface Call {
         return false;
     }
 
+    /**
+     * Keeps the request of a unary call in the transport's memory, because the member cannot process it yet. The
+     * transport bounds this memory, and slows its clients down while it holds much. Called at most once for a call.
+     *
+     * @param request the message of this call; its position does not change
+     * @return null if the transport does not hold the request. The caller then copies it, or refuses the call
+     */
+    default @Nullable HeldRequest hold(ByteBuffer request) {
+        return null;
+    }
+
     /** Sends the response of a unary call, and ends the call with {@link StatusCode#OK}. */
     default void complete(ByteBuffer response) {
         send(response);

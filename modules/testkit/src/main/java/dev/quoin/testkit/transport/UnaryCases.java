@@ -7,6 +7,7 @@ import static dev.quoin.testkit.transport.Cases.someBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.HeldRequest;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.testkit.transport.TransportClient.ClientCall;
 import java.nio.ByteBuffer;
@@ -36,6 +37,28 @@ public interface UnaryCases extends Cases {
         TestApi api = new TestApi().unary(METHOD, (call, request) -> {
             byte[] bytes = TestApi.bytes(request);
             Thread.ofPlatform().start(() -> call.complete(ByteBuffer.wrap(bytes)));
+        });
+        TransportClient client =
+                harness().client(harness().start(api, TransportHarness.LIMITS).address());
+        for (int size : SIZES) {
+            assertThat(ask(client, METHOD, someBytes(size)).read()).isEqualTo(someBytes(size));
+        }
+    }
+
+    @Test
+    default void heldRequestStaysValidUntilItIsReleased() throws Exception {
+        TestApi api = new TestApi().unary(METHOD, (call, request) -> {
+            HeldRequest held = call.hold(request);
+            byte[] original = TestApi.bytes(request);
+            // The task runs after the handler has returned, when the original buffer is no longer valid.
+            call.loop()
+                    .execute(() -> Thread.ofPlatform().start(() -> {
+                        byte[] bytes = held == null ? original : TestApi.bytes(held.message());
+                        if (held != null) {
+                            held.release();
+                        }
+                        call.complete(ByteBuffer.wrap(bytes));
+                    }));
         });
         TransportClient client =
                 harness().client(harness().start(api, TransportHarness.LIMITS).address());

@@ -39,6 +39,7 @@ final class CallOpener implements StreamOpener {
     private final String remoteAddress;
     private final List<X509Certificate> certificates;
     private @Nullable Identity connectionIdentity;
+    private @Nullable Intake intake;
 
     /** @param http what other requests than gRPC's are for, null where they are refused */
     CallOpener(CallService service, Connection client, @Nullable ConnectionProtocol http) {
@@ -51,6 +52,14 @@ final class CallOpener implements StreamOpener {
 
     CallService service() {
         return service;
+    }
+
+    /** Returns the backpressure state, which most connections never need. Event loop only. */
+    Intake intake(Http2Connection connection) {
+        if (intake == null) {
+            intake = new Intake(connection, service.requests());
+        }
+        return intake;
     }
 
     String remoteAddress() {

@@ -58,14 +58,14 @@ public final class ClientTransportSettings {
                         MAX_HELD,
                         MemoryShare.atMostDefault(MemoryPart.MESSAGES, 4),
                         "64MiB",
-                        "Buffer for incomplete requests of a connection. Calls beyond it are refused.",
+                        "Buffer for incomplete and waiting requests of a connection. Calls beyond it are refused.",
                         ConfigRange.any())
                 .size(
                         MAX_HELD_BY_ALL,
                         MemoryShare.atMostDefault(MemoryPart.MESSAGES, 2),
                         "128MiB",
-                        "Buffer for incomplete requests of all connections of a port. Calls beyond it are"
-                                + " refused.",
+                        "Buffer for incomplete and waiting requests of all connections of a port. Calls beyond it"
+                                + " are refused.",
                         ConfigRange.any())
                 .size(
                         MAX_QUEUED,

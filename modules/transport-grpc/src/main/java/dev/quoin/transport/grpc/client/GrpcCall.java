@@ -205,6 +205,14 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         return reader.keptBytes();
     }
 
+    final int expectedBytes() {
+        return reader.expectedBytes();
+    }
+
+    final Intake intake() {
+        return client.intake(connection());
+    }
+
     final boolean isDelivering() {
         return delivering;
     }
@@ -230,7 +238,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
     }
 
     @Override
-    protected final void ended() {
+    protected void ended() {
         if (watched != null) {
             watched.cancel();
         }

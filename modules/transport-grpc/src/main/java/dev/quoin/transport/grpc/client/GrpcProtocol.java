@@ -31,8 +31,12 @@ public final class GrpcProtocol implements CarriesHttp {
     public GrpcProtocol(ClientTransportContext context, ClientTransportSettings config) {
         Tuning tuning = Tuning.of(KnobSettings.ofProcess());
         pieces = new LargePieces(config.maxAnswerBytes(), tuning);
-        service =
-                new CallService(new MethodTable(context.handler()), context.authenticator(), context.limits(), pieces);
+        service = new CallService(
+                new MethodTable(context.handler()),
+                context.authenticator(),
+                context.limits(),
+                pieces,
+                new RequestMemory(config.maxHeldBytes()));
         options = config.http2(context.limits());
         memory = new HeldMemory(config.maxHeldBytes());
     }

@@ -61,6 +61,13 @@ final class MessageReader {
         return kept == null ? 0 : kept.readableBytes();
     }
 
+    /** Returns the size of the incomplete message with its prefix, or 0 if that is not known yet. */
+    int expectedBytes() {
+        return kept == null || kept.readableBytes() < MessageMemory.PREFIX
+                ? 0
+                : MessageMemory.PREFIX + kept.getInt(kept.readerIndex() + 1);
+    }
+
     void release() {
         if (kept != null) {
             kept.release();

@@ -1,6 +1,7 @@
 package dev.quoin.transport.grpc.client;
 
 import dev.quoin.api.transport.CallListener;
+import dev.quoin.api.transport.HeldRequest;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.UnaryHandler;
 import dev.quoin.transport.grpc.http2.Http2Connection;
@@ -15,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * another thread is one entry in the loop's queue, which is this object.
  */
 final class UnaryCall extends GrpcCall implements Runnable {
+    /** A request of up to this size fits into the narrowest window, with room for padding, and needs no grant. */
+    private static final int SMALL_REQUEST = Http2Connection.NARROW_STREAM_WINDOW / 2;
+
     private final UnaryHandler handler;
+    private Intake.@Nullable Transfer transfer;
     private boolean delivered;
     private boolean ended;
 
@@ -44,20 +49,48 @@ final class UnaryCall extends GrpcCall implements Runnable {
 
     @Override
     protected void received(ByteBuf data, boolean last) {
-        int length = data.readableBytes();
         read(data);
         if (isClosed()) {
             return;
         }
-        // What is kept is less than one message, which has a limit of its own: the window need not bound it.
-        consumed(length);
         if (delivered && keptBytes() > 0) {
             endFromOutside(
                     StatusCode.INTERNAL,
                     "cardinality violation: received multiple request messages for non-client-streaming RPC");
+        } else if (delivered) {
+            endTransfer();
         } else if (last) {
             requireRequest();
+        } else if (expectedBytes() > SMALL_REQUEST) {
+            if (transfer == null) {
+                transfer = intake().begin(this, expectedBytes());
+            }
+            intake().progress(transfer, keptBytes());
         }
+    }
+
+    /** Lets the client send the whole request, however narrow the stream's window is or becomes. */
+    void granted(int size) {
+        extendWindow(size);
+    }
+
+    private void endTransfer() {
+        Intake.Transfer finished = transfer;
+        if (finished != null) {
+            transfer = null;
+            intake().end(finished);
+        }
+    }
+
+    @Override
+    public @Nullable HeldRequest hold(ByteBuffer request) {
+        return queue().isCurrent() ? intake().hold(request) : null;
+    }
+
+    @Override
+    protected void ended() {
+        super.ended();
+        endTransfer();
     }
 
     private void requireRequest() {

@@ -11,6 +11,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameReader;
@@ -35,6 +36,9 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     /** The time for which a connection takes turns after its last wait. A client that gets little always seems calm. */
     private static final long GIVING_WAY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** The initial stream window under backpressure: enough for reads, lease renewals and watch requests. */
+    public static final int NARROW_STREAM_WINDOW = 8192;
+
     private final Http2Options options;
     private final StreamOpener opener;
     private final LoopQueue loop;
@@ -57,6 +61,8 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     private boolean reading;
     private boolean touched;
     private boolean closing;
+    private boolean narrow;
+    private boolean paused;
     private long heldBytes;
     private final HeldMemory.Share held;
 
@@ -99,6 +105,43 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     public boolean hold(int bytes) {
         heldBytes += bytes;
         return held.hold(heldBytes) && heldBytes <= options.maxHeldBytes();
+    }
+
+    /**
+     * Narrows or restores the windows of all present and future streams (RFC 9113, section 6.9.2). Violations are still
+     * judged by the configured window, because the client may have sent data before it saw the change.
+     */
+    public void narrowStreamWindows(boolean narrowed) {
+        // A window that was extended while narrow must not overflow when it is restored.
+        if (narrow == narrowed || closing || options.streamWindow() > Integer.MAX_VALUE / 2) {
+            return;
+        }
+        narrow = narrowed;
+        output.settings(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, streamWindow());
+        touched();
+        if (narrowed) {
+            // Consumed bytes that were not yet worth a frame may exceed the narrow window.
+            for (Http2Stream stream : streams.values()) {
+                stream.consumed(0);
+            }
+        }
+    }
+
+    /** Returns the initial stream window that was last announced. */
+    int streamWindow() {
+        return narrow ? NARROW_STREAM_WINDOW : options.streamWindow();
+    }
+
+    /** Stops or resumes reading from the socket. Frames that were read already are still processed. */
+    public void pauseReading(boolean pause) {
+        if (paused != pause && !closing) {
+            paused = pause;
+            ctx.channel().config().setAutoRead(!pause);
+        }
+    }
+
+    boolean isPaused() {
+        return paused;
     }
 
     FrameOutput output() {
@@ -299,8 +342,8 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         goOnAsOthers();
         if (touched) {
             flush();
-            pauseReadingWhenStuck();
         }
+        pauseReadingWhenStuck();
         // Not the superclass's way: it would go on reading although reading is paused.
         discardSomeReadBytes();
         context.fireChannelReadComplete();
@@ -316,7 +359,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (context.channel().isWritable() && !closing) {
-            context.channel().config().setAutoRead(true);
+            context.channel().config().setAutoRead(!paused);
             touched();
         }
     }
@@ -326,7 +369,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
      * what causes them is not read.
      */
     private void pauseReadingWhenStuck() {
-        if (ctx.channel().bytesBeforeWritable() > MAX_CONTROL_BYTES) {
+        if (paused || ctx.channel().bytesBeforeWritable() > MAX_CONTROL_BYTES) {
             ctx.channel().config().setAutoRead(false);
         }
     }

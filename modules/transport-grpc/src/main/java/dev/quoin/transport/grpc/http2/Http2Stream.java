@@ -124,7 +124,15 @@ public abstract class Http2Stream {
 
     /** Lets the client send as much again. */
     protected final void consumed(int bytes) {
-        int increment = receiveWindow.consume(bytes);
+        announce(receiveWindow.consume(bytes, connection.streamWindow()));
+    }
+
+    /** Lets the client send so many bytes beyond its window. */
+    protected final void extendWindow(int bytes) {
+        announce(receiveWindow.extend(bytes));
+    }
+
+    private void announce(int increment) {
         if (increment > 0 && !remoteEnded && !closed) {
             connection.output().windowUpdate(id, increment);
             connection.touched();

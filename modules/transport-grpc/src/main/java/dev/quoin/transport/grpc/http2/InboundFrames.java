@@ -195,7 +195,7 @@ final class InboundFrames implements Http2FrameListener {
         if (!window.receive(length)) {
             throw connectionError(Http2Error.FLOW_CONTROL_ERROR, "connection window exceeded");
         }
-        int increment = window.consume(length);
+        int increment = window.consume(length, options.connectionWindow());
         if (increment > 0) {
             connection.output().windowUpdate(0, increment);
             connection.touched();

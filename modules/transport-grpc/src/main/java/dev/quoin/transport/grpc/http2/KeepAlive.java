@@ -36,7 +36,7 @@ final class KeepAlive {
     }
 
     private void check() {
-        if (heard) {
+        if (heard || connection.isPaused()) {
             heard = false;
             start();
             return;
@@ -44,7 +44,16 @@ final class KeepAlive {
         awaitingAnswer = true;
         connection.output().ping(false, 0);
         connection.touched();
-        schedule(timeout, () -> connection.channel().close());
+        schedule(timeout, this::expire);
+    }
+
+    private void expire() {
+        if (connection.isPaused()) {
+            // The response may be waiting in the socket.
+            schedule(timeout, this::expire);
+        } else {
+            connection.channel().close();
+        }
     }
 
     private void schedule(long nanos, Runnable task) {
