@@ -52,14 +52,14 @@ public final class LeaseProposer implements LeaseProposals {
         byte[] request = LeaseRevokeRequest.newBuilder().setID(id).build().toByteArray();
         Proposal revocation =
                 Proposal.of(root.get(), InternalRaftRequest.LEASE_REVOKE_FIELD_NUMBER, ByteBuffer.wrap(request));
-        proposer.propose(revocation, outcome -> {
+        proposer.proposeAsLeader(revocation, outcome -> {
             // Where it failed, the lease comes up again.
         });
     }
 
     @Override
     public void checkpoint(LeaseCheckpointRequest request, Consumer<@Nullable EtcdError> done) {
-        proposer.propose(
+        proposer.proposeAsLeader(
                 Proposal.own(InternalRaftRequest.LEASE_CHECKPOINT_FIELD_NUMBER, request.toByteArray()),
                 outcome -> done.accept(outcome.error()));
     }

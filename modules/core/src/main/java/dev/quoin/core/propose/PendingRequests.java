@@ -40,6 +40,21 @@ public final class PendingRequests {
     private long leaderTerm;
     private long lastBefore;
 
+    private volatile Listener listener = new Listener() {};
+
+    /** Follows the requests in flight. Called without a lock, on the thread that caused the event. */
+    interface Listener {
+
+        /** Reports that a request is no longer pending. */
+        default void removed(long cost, boolean applied) {}
+
+        /** Reports the time, before each search for expired requests. */
+        default void tick(long nowNanos) {}
+
+        /** Reports that all requests are about to fail because the member stops. */
+        default void stopping(EtcdError error) {}
+    }
+
     /**
      * With ids that no other member and no earlier run of this one has used: the member's low 16 bits, then a count
      * that starts with the time.
@@ -55,28 +70,41 @@ public final class PendingRequests {
         issuedBefore = settled;
     }
 
+    void listen(Listener newListener) {
+        listener = newListener;
+    }
+
     /**
      * Takes a place.
      *
      * @param deadlineNanos after which {@link #expire} gives it up
+     * @param cost reported to the listener when the request is removed
      * @return the id, or 0 when too many are pending
      */
-    long add(Waiter waiter, long deadlineNanos) {
+    long add(Waiter waiter, long deadlineNanos, long cost) {
         for (int i = 0; i < TRIES; i++) {
             long id = prefix | (sequence.incrementAndGet() & COUNT);
-            if (ring.compareAndSet(place(id), null, new Pending(id, waiter, deadlineNanos))) {
+            if (ring.compareAndSet(place(id), null, new Pending(id, waiter, deadlineNanos, cost))) {
                 return id;
             }
         }
         return 0;
     }
 
-    /** Takes a request out; null when it is not one of those pending here. */
+    /** Removes a request that is being applied. Returns null if it is not pending on this member. */
+    public @Nullable Waiter take(long id) {
+        return remove(id, true);
+    }
+
     @Nullable
-    public Waiter take(long id) {
+    Waiter remove(long id, boolean applied) {
         int place = place(id);
         Pending found = ring.get(place);
-        return found != null && found.id == id && ring.compareAndSet(place, found, null) ? found.waiter : null;
+        if (found == null || found.id != id || !ring.compareAndSet(place, found, null)) {
+            return null;
+        }
+        listener.removed(found.cost, applied);
+        return found.waiter;
     }
 
     /** How many wait now; looks at all places. */
@@ -105,9 +133,9 @@ public final class PendingRequests {
         if (found == null || found.id != id || !ring.compareAndSet(place, found, null)) {
             return 0;
         }
-        long renewed = add(found.waiter, found.deadlineNanos);
+        long renewed = add(found.waiter, found.deadlineNanos, found.cost);
         if (renewed == 0) {
-            found.waiter.done(Outcome.of(EtcdError.REQUEST_TOO_MANY_REQUESTS));
+            fail(found, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
         return renewed;
     }
@@ -118,6 +146,7 @@ public final class PendingRequests {
      * nothing. By one thread.
      */
     public void expire(long nowNanos) {
+        listener.tick(nowNanos);
         long issued = sequence.get();
         boolean all = ++looks % FULL_LOOK == 0 || issued - settled >= ring.length();
         long from = all ? issued - mask : settled + 1;
@@ -131,7 +160,7 @@ public final class PendingRequests {
             if (nowNanos - found.deadlineNanos <= 0) {
                 oldest = Math.min(oldest, issued - ((issued - found.id) & COUNT));
             } else if (ring.compareAndSet(place, found, null)) {
-                found.waiter.done(Outcome.of(EtcdError.TIMEOUT));
+                fail(found, EtcdError.TIMEOUT);
             }
         }
         // A count that was issued a moment ago may not have its place yet.
@@ -163,24 +192,30 @@ public final class PendingRequests {
         for (int i = 0; i < ring.length(); i++) {
             Pending found = ring.get(i);
             if (found != null && (found.id & COUNT) <= last && ring.compareAndSet(i, found, null)) {
-                found.waiter.done(Outcome.of(EtcdError.TIMEOUT_DUE_TO_LEADER_FAIL));
+                fail(found, EtcdError.TIMEOUT_DUE_TO_LEADER_FAIL);
             }
         }
     }
 
     /** Answers all with an error, at the end. */
     public void failAll(EtcdError error) {
+        listener.stopping(error);
         for (int i = 0; i < ring.length(); i++) {
             Pending found = ring.getAndSet(i, null);
             if (found != null) {
-                found.waiter.done(Outcome.of(error));
+                fail(found, error);
             }
         }
+    }
+
+    private void fail(Pending removed, EtcdError error) {
+        removed.waiter.done(Outcome.of(error));
+        listener.removed(removed.cost, false);
     }
 
     private int place(long id) {
         return (int) (id & mask);
     }
 
-    private record Pending(long id, Waiter waiter, long deadlineNanos) {}
+    private record Pending(long id, Waiter waiter, long deadlineNanos, long cost) {}
 }

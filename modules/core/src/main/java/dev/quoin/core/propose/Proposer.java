@@ -13,8 +13,15 @@ import dev.quoin.protocol.internal.InternalRaftRequest;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests on their way through the log. Safe for use by any thread; never blocks. */
+/**
+ * Proposes requests to the log. Requests beyond the {@link InFlightLimit} wait in order of arrival, and are proposed by
+ * the thread that frees capacity. Thread-safe; never blocks.
+ */
 public final class Proposer {
+
+    /** An urgent request of up to this size does not wait. Their number is bounded by {@link PendingRequests}. */
+    private static final int MAX_URGENT_BYTES = 256;
+
     private final ConsensusNode consensus;
     private final PendingRequests pending;
     private final Clock clock;
@@ -23,6 +30,8 @@ public final class Proposer {
     private final boolean urgentRevokes;
     private final @Nullable Tracing tracing;
     private final Leaderless leaderless;
+    private final InFlightLimit inFlight;
+    private final WaitingRequests waiting;
     private final LongAdder failed = new LongAdder();
 
     /**
@@ -30,7 +39,7 @@ public final class Proposer {
      *
      * @param timeoutNanos how long a request may take
      * @param maxRequestBytes the largest command
-     * @param maxLeaderlessBytes what requests may take while there is no leader
+     * @param heapBytes the heap for waiting requests; requests in flight take at most half as much
      * @param urgentRevokes whether ends of leases are taken where other requests are refused for overload
      * @param tracing null where nothing is traced
      */
@@ -40,7 +49,7 @@ public final class Proposer {
             Clock clock,
             long timeoutNanos,
             int maxRequestBytes,
-            long maxLeaderlessBytes,
+            long heapBytes,
             boolean urgentRevokes,
             @Nullable Tracing tracing) {
         this.tracing = tracing;
@@ -50,7 +59,10 @@ public final class Proposer {
         this.clock = clock;
         this.timeoutNanos = timeoutNanos;
         this.maxRequestBytes = maxRequestBytes;
-        this.leaderless = new Leaderless(pending::isPending, maxLeaderlessBytes);
+        this.leaderless = new Leaderless(pending::isPending, heapBytes);
+        this.inFlight = new InFlightLimit(heapBytes / 2, timeoutNanos, clock.nanoTime());
+        this.waiting = new WaitingRequests(heapBytes);
+        pending.listen(new Progress());
     }
 
     /**
@@ -64,13 +76,70 @@ public final class Proposer {
             waiter.done(Outcome.of(EtcdError.REQUEST_TOO_LARGE));
             return;
         }
-        long id = pending.add(waiter, clock.nanoTime() + timeoutNanos);
-        if (id == 0) {
-            failed.increment();
-            waiter.done(Outcome.of(EtcdError.REQUEST_TOO_MANY_REQUESTS));
+        long cost = InFlightLimit.cost(proposal);
+        long now = clock.nanoTime();
+        if (priority(proposal) == Priority.URGENT && proposal.request().remaining() <= MAX_URGENT_BYTES) {
+            inFlight.force(cost);
+            send(proposal, waiter, cost, now + timeoutNanos, true);
+        } else if (waiting.size() == 0 && inFlight.tryAcquire(cost)) {
+            send(proposal, waiter, cost, now + timeoutNanos, true);
+        } else if (waiting.add(proposal, waiter, cost, now)) {
+            admitWaiting();
         } else {
-            offer(id, Envelope.wrap(id, proposal), priority(proposal), proposal.caller());
+            fail(waiter, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
+    }
+
+    /**
+     * Proposes a decision that is valid only while this member leads, such as the expiry of a lease. The request waits
+     * neither for capacity nor for a leader, and is never proposed again: a later leader may have renewed the lease.
+     * The caller bounds the number of such requests.
+     */
+    public void proposeAsLeader(Proposal proposal, Waiter waiter) {
+        long cost = InFlightLimit.cost(proposal);
+        inFlight.force(cost);
+        send(proposal, waiter, cost, clock.nanoTime() + timeoutNanos, false);
+    }
+
+    /** Proposes a request whose cost has been added to the in-flight limit. */
+    private void send(Proposal proposal, Waiter waiter, long cost, long deadlineNanos, boolean waitsForLeader) {
+        long id = pending.add(waiter, deadlineNanos, cost);
+        if (id == 0) {
+            inFlight.release(cost, false);
+            fail(waiter, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+        } else {
+            offer(id, Envelope.wrap(id, proposal), priority(proposal), proposal.caller(), waitsForLeader);
+        }
+    }
+
+    /**
+     * Proposes waiting requests while there is capacity. Called after each addition to the queue and after each release
+     * of capacity. Both are volatile writes that precede the read of the other, so no request is overlooked.
+     */
+    private void admitWaiting() {
+        if (waiting.size() > 0) {
+            waiting.drain(request -> inFlight.tryAcquire(request.cost()), this::sendWaiting);
+        }
+    }
+
+    private void sendWaiting(WaitingRequests.Request request) {
+        if (request.waiter().isCancelled()) {
+            inFlight.release(request.cost(), false);
+            fail(request.waiter(), EtcdError.TIMEOUT);
+        } else {
+            send(request.proposal(), request.waiter(), request.cost(), deadline(request), true);
+        }
+    }
+
+    /** Waiting behind requests that are being applied does not count towards the timeout. Waiting in an outage does. */
+    private long deadline(WaitingRequests.Request request) {
+        long progress = inFlight.lastProgress();
+        return (progress - request.arrivalNanos() > 0 ? progress : request.arrivalNanos()) + timeoutNanos;
+    }
+
+    private void fail(Waiter waiter, EtcdError error) {
+        failed.increment();
+        waiter.done(Outcome.of(error));
     }
 
     private Priority priority(Proposal proposal) {
@@ -84,8 +153,10 @@ public final class Proposer {
         return failed.sum();
     }
 
-    private void offer(long id, byte[] command, Priority priority, Caller caller) {
-        ConsensusNode.DropListener listener = reason -> dropped(id, command, reason);
+    private void offer(long id, byte[] command, Priority priority, Caller caller, boolean waitsForLeader) {
+        ConsensusNode.DropListener listener = waitsForLeader
+                ? reason -> dropped(id, command, reason)
+                : reason -> refuse(id, ConsensusErrors.of(reason));
         byte[] mark = caller.mark();
         if (mark != null && tracing != null) {
             listener = new MarkedOffer(listener, tracing, clock, mark);
@@ -103,10 +174,9 @@ public final class Proposer {
     }
 
     private void refuse(long id, EtcdError error) {
-        Waiter waiter = pending.take(id);
+        Waiter waiter = pending.remove(id, false);
         if (waiter != null) {
-            failed.increment();
-            waiter.done(Outcome.of(error));
+            fail(waiter, error);
         }
     }
 
@@ -124,8 +194,30 @@ public final class Proposer {
                 Caller caller =
                         mark == null ? envelope.caller() : envelope.caller().marked(mark);
                 Proposal again = Proposal.of(caller, envelope.operation(), envelope.content());
-                offer(id, Envelope.wrap(id, again), priority(again), caller);
+                offer(id, Envelope.wrap(id, again), priority(again), caller, true);
             }
+        }
+    }
+
+    private final class Progress implements PendingRequests.Listener {
+
+        @Override
+        public void removed(long cost, boolean applied) {
+            inFlight.release(cost, applied);
+            admitWaiting();
+        }
+
+        @Override
+        public void tick(long nowNanos) {
+            inFlight.adapt(nowNanos);
+            waiting.drain(
+                    request -> nowNanos - deadline(request) > 0, request -> fail(request.waiter(), EtcdError.TIMEOUT));
+            admitWaiting();
+        }
+
+        @Override
+        public void stopping(EtcdError error) {
+            waiting.drain(request -> true, request -> fail(request.waiter(), error));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.quoin.core.server;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
+import dev.quoin.api.transport.HeldRequest;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.answer.Answers;
 import dev.quoin.core.answer.Outcome;
@@ -47,6 +48,11 @@ abstract class ForwardedCall implements Call, Waiter {
     @Override
     public boolean sendInPieces(int size, CallListener listener) {
         return call.sendInPieces(size, listener);
+    }
+
+    @Override
+    public @Nullable HeldRequest hold(ByteBuffer request) {
+        return call.hold(request);
     }
 
     @Override

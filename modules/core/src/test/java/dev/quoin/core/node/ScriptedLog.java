@@ -11,6 +11,7 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class ScriptedLog implements ConsensusNode {
     /** Runs between a veto and its answer. */
     Runnable afterVeto = () -> {};
 
+    boolean loseLeadershipAtNextProposal;
     int barriers;
     boolean closed;
     String trouble = "";
@@ -38,9 +40,12 @@ final class ScriptedLog implements ConsensusNode {
     private final StateMachine machine;
     private final long memberId;
     private final Agent agent;
+    private final Host host;
     private final List<Completion<Long>> heldBarriers = new ArrayList<>();
     private long index;
     private long leaderId;
+    private long applyNanos;
+    private long busyUntil;
     private boolean holdBarriers;
     private boolean readSafe;
     private boolean learner;
@@ -48,6 +53,7 @@ final class ScriptedLog implements ConsensusNode {
 
     ScriptedLog(Host host, StateMachine machine, long memberId, List<MemberChange> founders) {
         this.machine = machine;
+        this.host = host;
         this.memberId = memberId;
         this.agent = host.startAgent("log", 1 << 12, () -> {});
         this.voters = Set.of(memberId);
@@ -74,6 +80,12 @@ final class ScriptedLog implements ConsensusNode {
     /** Applies a change that nobody waits for. */
     void apply(MemberChange change) {
         machine.applyChange(++index, TERM, change, membership());
+    }
+
+    /** Makes each command take so long to apply. */
+    void applyEvery(Duration time) {
+        applyNanos = time.toNanos();
+        busyUntil = host.clock().nanoTime();
     }
 
     void learner(boolean on) {
@@ -112,8 +124,17 @@ final class ScriptedLog implements ConsensusNode {
     public boolean propose(byte[] command, Priority priority, DropListener onDropped) {
         commands.add(command);
         priorities.add(priority);
+        if (loseLeadershipAtNextProposal) {
+            loseLeadershipAtNextProposal = false;
+            leaderId = 0;
+            onThread(() -> lead(0));
+        }
         if (leaderId == 0) {
             onThread(() -> onDropped.dropped(ClusterException.Reason.NO_LEADER));
+        } else if (applyNanos > 0) {
+            long now = host.clock().nanoTime();
+            busyUntil = Math.max(busyUntil, now) + applyNanos;
+            agent.schedule(busyUntil - now, () -> machine.apply(List.of(new Entry(++index, TERM, command))));
         } else {
             agent.offer(() -> machine.apply(List.of(new Entry(++index, TERM, command))));
         }

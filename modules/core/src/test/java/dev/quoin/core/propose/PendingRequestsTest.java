@@ -54,10 +54,10 @@ class PendingRequestsTest {
 
     @Test
     void whatIsPastItsTimeIsGivenUpHoweverManyCameBetween() {
-        long patient = pending.add(outcome -> lost.add(outcome.error()), 100);
+        long patient = pending.add(outcome -> lost.add(outcome.error()), 100, 0);
         pending.expire(1);
         for (int i = 0; i < 50; i++) {
-            long id = pending.add(outcome -> lost.add(EtcdError.UNHEALTHY), 50);
+            long id = pending.add(outcome -> lost.add(EtcdError.UNHEALTHY), 50, 0);
             pending.expire(2);
             Objects.requireNonNull(pending.take(id));
         }
@@ -71,7 +71,7 @@ class PendingRequestsTest {
     @Test
     void eachIsGivenUpInItsOwnTime() {
         for (long deadline : new long[] {30, 10, 20}) {
-            pending.add(outcome -> lost.add(outcome.error()), deadline);
+            pending.add(outcome -> lost.add(outcome.error()), deadline, 0);
             pending.expire(1);
         }
         for (int now = 2; now <= 40; now++) {
@@ -81,6 +81,6 @@ class PendingRequestsTest {
     }
 
     private long add() {
-        return pending.add(outcome -> lost.add(outcome.error()), 0);
+        return pending.add(outcome -> lost.add(outcome.error()), 0, 0);
     }
 }

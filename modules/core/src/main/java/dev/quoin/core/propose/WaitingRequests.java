@@ -1,0 +1,104 @@
+package dev.quoin.core.propose;
+
+import dev.quoin.api.transport.HeldRequest;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests that wait for the {@link InFlightLimit}, in order of arrival.
+ *
+ * <p>A request stays in its transport's memory if the transport supports that. The transport then bounds that memory
+ * and slows its clients down. Other requests are copied to the heap, up to a limit. Thread-safe.
+ */
+final class WaitingRequests {
+
+    /** The estimated heap size of a waiting request and its call, without the message. */
+    private static final int OVERHEAD = 512;
+
+    private final long maxHeapBytes;
+
+    // Guarded by this.
+    private final ArrayDeque<Request> queue = new ArrayDeque<>();
+    private long heapBytes;
+    private boolean draining;
+
+    private volatile int size;
+
+    /** @param held owns the proposal's bytes; null if they are on the heap */
+    record Request(
+            Proposal proposal,
+            Waiter waiter,
+            long cost,
+            long arrivalNanos,
+            @Nullable HeldRequest held) {
+
+        private long heapBytes() {
+            return held == null ? OVERHEAD + (long) proposal.request().remaining() : 0;
+        }
+    }
+
+    WaitingRequests(long maxHeapBytes) {
+        this.maxHeapBytes = maxHeapBytes;
+    }
+
+    int size() {
+        return size;
+    }
+
+    /** Appends a request, or returns false if there is no memory for it. The caller must {@link #drain} afterwards. */
+    boolean add(Proposal proposal, Waiter waiter, long cost, long nowNanos) {
+        HeldRequest held = waiter.hold(proposal.request());
+        ByteBuffer bytes = held == null ? copy(proposal.request()) : held.message();
+        Proposal kept = new Proposal(proposal.caller(), proposal.operation(), bytes, proposal.priority());
+        Request request = new Request(kept, waiter, cost, nowNanos, held);
+        synchronized (this) {
+            if (held == null && heapBytes > 0 && heapBytes + request.heapBytes() > maxHeapBytes) {
+                return false;
+            }
+            heapBytes += request.heapBytes();
+            queue.addLast(request);
+            size = queue.size();
+        }
+        return true;
+    }
+
+    private static ByteBuffer copy(ByteBuffer bytes) {
+        return ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
+    }
+
+    /**
+     * Removes requests from the head while {@code admits} accepts them, and passes each to {@code action}.
+     *
+     * <p>One thread drains at a time, which keeps the order and prevents recursion from {@code action}. A call that
+     * finds another one draining may return at once, because that one tests the head again before it stops.
+     */
+    void drain(Predicate<Request> admits, Consumer<Request> action) {
+        for (Request request = next(admits); request != null; request = next(admits)) {
+            try {
+                action.accept(request);
+            } finally {
+                if (request.held != null) {
+                    request.held.release();
+                }
+                synchronized (this) {
+                    draining = false;
+                }
+            }
+        }
+    }
+
+    private synchronized @Nullable Request next(Predicate<Request> admits) {
+        Request head = queue.peekFirst();
+        if (draining || head == null || !admits.test(head)) {
+            return null;
+        }
+        draining = true;
+        queue.removeFirst();
+        heapBytes -= head.heapBytes();
+        size = queue.size();
+        return head;
+    }
+}
