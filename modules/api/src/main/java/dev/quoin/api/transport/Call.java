@@ -92,6 +92,20 @@ public interface Call {
         return null;
     }
 
+    /**
+     * Begins a message of a streaming call that is too large to hold in memory. The following calls of {@code send}
+     * supply consecutive pieces of this message, whose sizes must add up to exactly {@code size}. After the last piece,
+     * {@code send} sends whole messages again. {@link #isReady} and {@link CallListener#onReady} pace the pieces.
+     *
+     * <p>If the call ends before the last piece, the client gets an error and no part of the message.
+     *
+     * @param size the size of the message in bytes; positive
+     * @return false if this call takes whole messages only; the call is then unchanged
+     */
+    default boolean beginLargeMessage(int size) {
+        return false;
+    }
+
     /** Sends the response of a unary call, and ends the call with {@link StatusCode#OK}. */
     default void complete(ByteBuffer response) {
         send(response);

@@ -56,6 +56,11 @@ abstract class ForwardedCall implements Call, Waiter {
     }
 
     @Override
+    public boolean beginLargeMessage(int size) {
+        return call.beginLargeMessage(size);
+    }
+
+    @Override
     public void close(StatusCode code, String message) {
         call.close(code, message);
     }

@@ -63,6 +63,11 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
     }
 
     @Override
+    public synchronized boolean beginLargeMessage(int size) {
+        return ended || call.beginLargeMessage(size);
+    }
+
+    @Override
     public void close(StatusCode code, String message) {
         synchronized (this) {
             if (ended) {

@@ -17,6 +17,9 @@ final class MeteredStream extends ForwardedCall {
     private final long begun;
     private final AtomicBoolean ended = new AtomicBoolean();
 
+    /** The bytes of a large message that are still to be sent. It counts as one message, with its last piece. */
+    private int unsentBytes;
+
     MeteredStream(Call call, ApiMeters meters, MethodMeter meter, @Nullable CallObserver observer) {
         super(call);
         this.observer = observer;
@@ -37,8 +40,18 @@ final class MeteredStream extends ForwardedCall {
         super.send(parts);
     }
 
+    @Override
+    public boolean beginLargeMessage(int size) {
+        boolean begun = super.beginLargeMessage(size);
+        unsentBytes = begun ? size : 0;
+        return begun;
+    }
+
     private void sent(int bytes) {
-        meter.sent();
+        unsentBytes = Math.max(0, unsentBytes - bytes);
+        if (unsentBytes == 0) {
+            meter.sent();
+        }
         meters.sentBytes.add(bytes);
     }
 

@@ -4,6 +4,7 @@ import static dev.quoin.testkit.transport.Cases.await;
 import static dev.quoin.testkit.transport.Cases.someBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.MethodKind;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.testkit.transport.TransportClient.ClientCall;
@@ -58,6 +59,39 @@ public interface StreamCases extends Cases {
         assertThat(sides.server().next()).isEqualTo(RecordingListener.HALF_CLOSE);
         sides.server().call.close(StatusCode.OK, "");
         assertThat(sides.clientCall().outcome()).isEqualTo(OK);
+    }
+
+    @Test
+    default void largeMessageArrivesWholeBetweenOtherMessages() throws Exception {
+        Sides sides = openCall(MethodKind.BIDIRECTIONAL);
+        Call call = sides.server().call;
+        byte[] message = someBytes(300_000);
+        call.send(ByteBuffer.wrap(someBytes(3)));
+        if (call.beginLargeMessage(message.length)) {
+            call.send(ByteBuffer.wrap(message, 0, 10));
+            call.send(List.of(ByteBuffer.wrap(message, 10, 99_990), ByteBuffer.wrap(message, 100_000, 100_000)));
+            call.send(TestApi.copy(call.allocate(100_000), ByteBuffer.wrap(message, 200_000, 100_000)));
+        } else {
+            call.send(ByteBuffer.wrap(message));
+        }
+        call.send(ByteBuffer.wrap(someBytes(5)));
+        call.close(StatusCode.OK, "");
+        assertThat(sides.clientCall().read()).isEqualTo(someBytes(3));
+        assertThat(sides.clientCall().read()).isEqualTo(message);
+        assertThat(sides.clientCall().read()).isEqualTo(someBytes(5));
+        assertThat(sides.clientCall().outcome()).isEqualTo(OK);
+    }
+
+    @Test
+    default void incompleteLargeMessageEndsTheCallWithAnError() throws Exception {
+        Sides sides = openCall(MethodKind.BIDIRECTIONAL);
+        Call call = sides.server().call;
+        if (call.beginLargeMessage(1000)) {
+            call.send(ByteBuffer.wrap(someBytes(999)));
+        }
+        call.fail(StatusCode.ABORTED, "as the test wants");
+        assertThat(sides.clientCall().read()).isNull();
+        assertThat(sides.clientCall().outcome().code()).isNotEqualTo(StatusCode.OK);
     }
 
     @Test

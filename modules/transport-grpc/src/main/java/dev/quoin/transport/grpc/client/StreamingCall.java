@@ -7,6 +7,7 @@ import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.transport.grpc.http2.Http2Connection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.Http2Error;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ final class StreamingCall extends GrpcCall {
     private boolean lastCame;
     private boolean halfCloseTold;
     private boolean ending;
+
+    /** The bytes of a large message that are still to be sent. */
+    private int unsentBytes;
 
     StreamingCall(
             CallOpener client,
@@ -141,6 +145,32 @@ final class StreamingCall extends GrpcCall {
         sendForm(form(parts));
     }
 
+    @Override
+    public boolean beginLargeMessage(int size) {
+        if (queue().isCurrent()) {
+            beginOnLoop(size);
+        } else {
+            queue().execute(() -> beginOnLoop(size));
+        }
+        return true;
+    }
+
+    private void beginOnLoop(int size) {
+        if (!isOver()) {
+            unsentBytes = size;
+            backlog.add(MessageMemory.PREFIX);
+            long before = pendingBytes();
+            beginResponse();
+            beginMessage(size);
+            tellReady(backlog.queued(MessageMemory.PREFIX, pendingBytes() - before));
+        }
+    }
+
+    @Override
+    boolean isInsideMessage() {
+        return unsentBytes > 0;
+    }
+
     private void sendForm(Object message) {
         if (isCancelled()) {
             drop(message);
@@ -161,7 +191,12 @@ final class StreamingCall extends GrpcCall {
         }
         long before = pendingBytes();
         int size = MessageMemory.PREFIX + size(message);
-        respond(message);
+        if (isInsideMessage()) {
+            unsentBytes -= size(message);
+            sendPart(message);
+        } else {
+            respond(message);
+        }
         tellReady(backlog.queued(size, pendingBytes() - before));
     }
 
@@ -200,7 +235,12 @@ final class StreamingCall extends GrpcCall {
     private void closeOnLoop(StatusCode code, String message) {
         if (!isOver()) {
             ending = true;
-            endWith(code, message);
+            if (isInsideMessage()) {
+                // No status can follow a part of a message.
+                reset(Http2Error.INTERNAL_ERROR);
+            } else {
+                endWith(code, message);
+            }
         }
     }
 
