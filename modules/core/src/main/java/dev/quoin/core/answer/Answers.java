@@ -7,6 +7,7 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.wire.WireException;
 import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,7 @@ public final class Answers {
         if (response != null) {
             call.complete(ByteBuffer.wrap(response));
         } else if (error != null) {
-            fail(call, error);
+            call.fail(code(error), Objects.requireNonNullElse(outcome.text(), error.text()));
         }
     }
 

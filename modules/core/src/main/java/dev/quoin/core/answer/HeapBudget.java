@@ -16,11 +16,6 @@ public final class HeapBudget {
         this.most = most;
     }
 
-    /** For what must succeed whatever it takes, because every member does it. */
-    public static HeapBudget unbounded() {
-        return new HeapBudget(Long.MAX_VALUE);
-    }
-
     /** The part of one answer. For one thread at a time. */
     public final class Share implements AutoCloseable {
         private long mine;

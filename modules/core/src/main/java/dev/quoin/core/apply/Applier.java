@@ -9,6 +9,7 @@ import dev.quoin.api.consensus.SnapshotSink;
 import dev.quoin.api.consensus.SnapshotSource;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.storage.ReadView;
+import dev.quoin.core.answer.HeapBudget;
 import dev.quoin.core.answer.Outcome;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.backup.LoggedRequests;
@@ -17,6 +18,7 @@ import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.ClusterVersion;
 import dev.quoin.core.cluster.MemberChanges;
 import dev.quoin.core.cluster.MemberVeto;
+import dev.quoin.core.kv.ResponseLimit;
 import dev.quoin.core.propose.Envelope;
 import dev.quoin.core.propose.PendingRequests;
 import dev.quoin.core.propose.Waiter;
@@ -32,9 +34,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The state machine: carries committed requests out, a batch in one transaction of the backend, then tells watchers and
- * proposers. What it does depends on the entries and the state alone, so all members do the same. Used by the consensus
- * engine's apply thread.
+ * The state machine. It applies committed requests to the store, and then notifies watchers and proposers. The result
+ * depends only on the entries and the state, so it is the same on all members. Used by the consensus engine's apply
+ * thread.
+ *
+ * <p>A batch of entries is normally one transaction of the backend. Its memory is bounded whatever the requests touch:
+ * a full batch is committed early, a large request is committed in parts (see {@link StoreTxn}), and each response has
+ * a {@link ResponseLimit}.
  */
 public final class Applier implements StateMachine {
     private static final String LAST_WITH_FORMER_REQUESTS = "3.5.0";
@@ -47,13 +53,18 @@ public final class Applier implements StateMachine {
     private final ApplyListener listener;
     private final ApplyTimes times;
     private final Recorder recorder;
+    private final HeapBudget responses;
+    private final StoreTxn.Listener onCommit = this::committed;
     private long term;
     private volatile long appliedBytes;
     private volatile boolean installing;
     private final Envelope envelope = new Envelope();
     private final List<Answer> answers = new ArrayList<>();
 
-    /** Everything that a batch touches. */
+    /** The size of the responses in {@link #answers}. */
+    private long answerBytes;
+
+    /** Creates a state machine in which one response may take {@code responseBytes} of the heap. */
     public Applier(
             ReplaceableBackend backend,
             Store store,
@@ -62,7 +73,9 @@ public final class Applier implements StateMachine {
             PendingRequests pending,
             ApplyListener listener,
             ApplyTimes times,
-            Recorder recorder) {
+            Recorder recorder,
+            long responseBytes) {
+        this.responses = new HeapBudget(responseBytes);
         this.recorder = recorder;
         this.backend = backend;
         this.store = store;
@@ -86,39 +99,61 @@ public final class Applier implements StateMachine {
         }
     }
 
-    // Nobody else writes the volatile count.
-    @SuppressWarnings("NonAtomicVolatileUpdate")
     @Override
     public void apply(List<Entry> entries) {
+        int next = 0;
+        while (next < entries.size()) {
+            next = applyBatch(entries, next);
+        }
+    }
+
+    /** Applies and commits entries from a position until the batch is full. Returns the position of the next entry. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only this thread writes appliedBytes.
+    private int applyBatch(List<Entry> entries, int from) {
         times.begin();
-        StoreTxn txn = store.begin();
+        StoreTxn txn = store.begin(onCommit);
         long termBefore = term;
         long bytes = 0;
-        note(txn, entries.getLast().term());
+        int next = from;
         try {
-            for (Entry entry : entries) {
+            do {
+                Entry entry = entries.get(next++);
                 bytes += entry.command().length;
                 if (entry.command().length > 0) {
                     applyOne(txn, entry);
                 }
-            }
+                // After the request, because its parts are committed with the index and term of the previous entry.
+                note(txn, entry.term());
+                txn.applied(entry.index());
+            } while (next < entries.size() && !txn.isFull(answerBytes));
         } catch (RuntimeException | Error e) {
             answers.clear();
             store.rollback(txn);
             throw e;
         }
-        long last = entries.getLast().index();
+        long last = entries.get(next - 1).index();
         List<RevisionEvents> revisions = store.commit(txn, last);
         times.committed();
         appliedBytes += bytes;
-        listener.committed(revisions);
-        listener.applied(last);
-        answers.forEach(answer -> answer.waiter.done(answer.outcome));
-        answers.clear();
-        times.end(entries.size());
+        committed(revisions, last);
+        times.end(next - from);
         if (term != termBefore) {
             pending.termBegun(term);
         }
+        return next;
+    }
+
+    private void committed(List<RevisionEvents> revisions, long index) {
+        listener.committed(revisions);
+        listener.applied(index);
+        answers.forEach(answer -> answer.waiter.done(answer.outcome));
+        answers.clear();
+        answerBytes = 0;
+    }
+
+    @Override
+    public long progress() {
+        return store.progress();
     }
 
     /** The size of all commands that were applied since this began; any thread. */
@@ -140,7 +175,8 @@ public final class Applier implements StateMachine {
         }
         envelope.read(command);
         Waiter waiter = pending.take(envelope.id());
-        Outcome outcome = outcome(txn, entry.index());
+        ResponseLimit limit = new ResponseLimit(responses, waiter != null);
+        Outcome outcome = outcome(txn, entry.index(), limit);
         if (recorder.isOn()) {
             recorder.carriedOut(entry.index(), envelope.operation(), command, txn.revision(), outcome);
         }
@@ -151,13 +187,16 @@ public final class Applier implements StateMachine {
             times.marked(mark, waiter != null);
         }
         if (waiter != null) {
-            answers.add(new Answer(waiter, outcome));
+            Outcome sent = limit.omitsRecords() ? Outcome.responseTooLarge(txn.revision()) : outcome;
+            byte[] response = sent.response();
+            answerBytes += response == null ? 0 : response.length;
+            answers.add(new Answer(waiter, sent));
         }
     }
 
-    private Outcome outcome(StoreTxn txn, long index) {
-        try {
-            return Outcome.of(operations.run(txn, envelope, index));
+    private Outcome outcome(StoreTxn txn, long index, ResponseLimit limit) {
+        try (limit) {
+            return Outcome.of(operations.run(txn, envelope, index, limit));
         } catch (RequestException e) {
             return Outcome.of(e.error());
         }
@@ -225,7 +264,7 @@ public final class Applier implements StateMachine {
     @Override
     public SnapshotSink beginInstall(SnapshotMeta meta) {
         installing = true;
-        return new IncomingSnapshot(meta, backend, this::replaced, () -> installing = false);
+        return new IncomingSnapshot(meta, backend, this::replace, () -> installing = false);
     }
 
     /** Whether a snapshot is on its way into the store; any thread. */
@@ -233,8 +272,8 @@ public final class Applier implements StateMachine {
         return installing;
     }
 
-    private void replaced() {
-        store.replaced();
+    private void replace(Runnable swap) {
+        store.replace(swap);
         term = store.appliedTerm();
         operations.stateReplaced();
         recorder.stateReplaced(appliedIndex());

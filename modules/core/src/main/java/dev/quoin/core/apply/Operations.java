@@ -15,6 +15,7 @@ import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.kv.KeyWrites;
 import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.kv.PutCommand;
+import dev.quoin.core.kv.ResponseLimit;
 import dev.quoin.core.kv.TxnDecoding;
 import dev.quoin.core.kv.TxnExecution;
 import dev.quoin.core.lease.LeaseTable;
@@ -22,7 +23,6 @@ import dev.quoin.core.lease.LeaseWrites;
 import dev.quoin.core.propose.Envelope;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.Keys;
-import dev.quoin.core.store.LeaseKeys;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
@@ -109,17 +109,18 @@ public final class Operations {
      *
      * @param asked the operation and who asked for it, as the log has them
      * @param index the entry's index in the log
+     * @param limit bounds the stored records in the response
      * @throws dev.quoin.core.answer.RequestException when it is answered with an error; it has changed nothing then
      */
-    byte[] run(StoreTxn txn, Envelope asked, long index) {
+    byte[] run(StoreTxn txn, Envelope asked, long index, ResponseLimit limit) {
         ByteBuffer request = asked.content();
         Access access = new Access(rules.now(), asked.caller());
         try {
             return switch (asked.operation()) {
-                case InternalRaftRequest.PUT_FIELD_NUMBER -> put(txn, access, request);
-                case InternalRaftRequest.TXN_FIELD_NUMBER -> txn(txn, access, TxnDecoding.parse(request));
+                case InternalRaftRequest.PUT_FIELD_NUMBER -> put(txn, access, request, limit);
+                case InternalRaftRequest.TXN_FIELD_NUMBER -> txn(txn, access, TxnDecoding.parse(request), limit);
                 case InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER ->
-                    delete(txn, access, DeleteRangeRequest.parseFrom(request));
+                    delete(txn, access, DeleteRangeRequest.parseFrom(request), limit);
                 case InternalRaftRequest.COMPACTION_FIELD_NUMBER -> compact(txn, CompactionRequest.parseFrom(request));
                 case InternalRaftRequest.LEASE_GRANT_FIELD_NUMBER -> grant(txn, LeaseGrantRequest.parseFrom(request));
                 case InternalRaftRequest.LEASE_REVOKE_FIELD_NUMBER ->
@@ -143,7 +144,7 @@ public final class Operations {
         }
     }
 
-    private byte[] put(StoreTxn txn, Access access, ByteBuffer request) {
+    private byte[] put(StoreTxn txn, Access access, ByteBuffer request, ResponseLimit limit) {
         capacity.requireSound();
         capacity.require();
         put.read(request);
@@ -152,30 +153,31 @@ public final class Operations {
         }
         keys.check(txn, put);
         byte[] previous = keys.put(txn, put);
-        return KeyWrites.putResponse(headers.encode(txn.revision()), put, previous);
+        return KeyWrites.putResponse(headers.encode(txn.revision()), put, previous, limit)
+                .finish();
     }
 
     private static KeysOfLease keysIn(StoreTxn txn) {
-        return lease -> LeaseKeys.of(txn.backend(), lease);
+        return txn::forEachKeyOf;
     }
 
-    private byte[] delete(StoreTxn txn, Access access, DeleteRangeRequest request) {
+    private byte[] delete(StoreTxn txn, Access access, DeleteRangeRequest request, ResponseLimit limit) {
         capacity.requireSound();
         KeyRange range = KeyRange.of(
                 request.getKey().toByteArray(), request.getRangeEnd().toByteArray());
         RequestRules.delete(access, range, request.getPrevKv());
-        var deleted = keys.deleteRange(txn, range, request.getPrevKv());
-        return KeyWrites.deleteResponse(headers.encode(txn.revision()), deleted);
+        return keys.deleteRange(txn, range, request.getPrevKv(), headers::encode, limit)
+                .toByteArray();
     }
 
-    private byte[] txn(StoreTxn txn, Access access, TxnRequest request) {
+    private byte[] txn(StoreTxn txn, Access access, TxnRequest request, ResponseLimit limit) {
         capacity.requireSound();
         capacity.requireFor(request);
         if (rules.now().enabled()) {
             RequestRules.txn(access, request, keysIn(txn));
         }
         counts.txns.increment();
-        return TxnExecution.in(txn, keys, request).run(headers::encode);
+        return TxnExecution.in(txn, keys, request, limit).run(headers::encode);
     }
 
     /** The entry that a simple token names. */

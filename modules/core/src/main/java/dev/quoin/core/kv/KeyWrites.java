@@ -2,17 +2,15 @@ package dev.quoin.core.kv;
 
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.store.KeyRange;
-import dev.quoin.core.store.KeyScan;
 import dev.quoin.core.store.KvRecord;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.core.wire.Wire;
 import dev.quoin.core.wire.WireBuffer;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.DeleteRangeResponse;
 import dev.quoin.protocol.rpc.PutResponse;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,61 +64,40 @@ public final class KeyWrites {
         return txn.put(put.key(), value, 0, value.length, lease);
     }
 
-    /** The answer to a put. */
-    public static byte[] putResponse(WireBuffer header, PutCommand put, byte @Nullable [] previous) {
+    /**
+     * Encodes the response to a put.
+     *
+     * @param previous the previous version, or null if the key is new
+     */
+    public static WireBuffer putResponse(
+            WireBuffer header, PutCommand put, byte @Nullable [] previous, ResponseLimit limit) {
         WireBuffer out = new WireBuffer(header.size() + 2).message(PutResponse.HEADER_FIELD_NUMBER, header);
-        if (put.prevKv() && previous != null) {
+        if (put.prevKv() && previous != null && limit.admit(previous)) {
             out.message(PutResponse.PREV_KV_FIELD_NUMBER, previous);
         }
-        return out.toByteArray();
+        return out;
     }
 
     /**
-     * The outcome of a deletion.
+     * Deletes a range, and encodes the response.
      *
-     * @param count how many keys
-     * @param previous their versions before, where they were asked for
+     * @param header encodes the header for the revision after the deletion
      */
-    public record Deleted(long count, List<byte[]> previous) {}
-
-    /**
-     * Deletes a range.
-     *
-     * @param prevKv whether the versions before are kept for the answer
-     */
-    public Deleted deleteRange(StoreTxn txn, KeyRange range, boolean prevKv) {
+    public ResponseParts deleteRange(
+            StoreTxn txn, KeyRange range, boolean prevKv, TxnExecution.Headers header, ResponseLimit limit) {
         counts.deletions.increment();
-        long count = 0;
-        List<byte[]> previous = new ArrayList<>();
-        for (byte[] key : keys(txn, range)) {
-            byte[] before = txn.delete(key);
-            count += before == null ? 0 : 1;
-            if (before != null && prevKv) {
-                previous.add(before);
+        ResponseParts previous = new ResponseParts();
+        long count = txn.delete(range, record -> {
+            if (prevKv && limit.admit(record)) {
+                int field = DeleteRangeResponse.PREV_KVS_FIELD_NUMBER;
+                previous.append(new WireBuffer(Wire.lengthFieldSize(field, record.length)).message(field, record));
             }
-        }
-        return new Deleted(count, previous);
-    }
-
-    private List<byte[]> keys(StoreTxn txn, KeyRange range) {
-        if (range.single()) {
-            return List.of(range.from());
-        }
-        List<byte[]> keys = new ArrayList<>();
-        try (KeyScan scan = txn.scan(range, txn.revision())) {
-            while (scan.next()) {
-                keys.add(record.read(scan.record()).key());
-            }
-        }
-        return keys;
-    }
-
-    /** The answer to a deletion. */
-    public static byte[] deleteResponse(WireBuffer header, Deleted deleted) {
-        WireBuffer out = new WireBuffer(header.size() + 8)
-                .message(DeleteRangeResponse.HEADER_FIELD_NUMBER, header)
-                .varint(DeleteRangeResponse.DELETED_FIELD_NUMBER, deleted.count());
-        deleted.previous().forEach(before -> out.message(DeleteRangeResponse.PREV_KVS_FIELD_NUMBER, before));
-        return out.toByteArray();
+        });
+        WireBuffer encoded = header.encode(txn.revision());
+        ResponseParts response = new ResponseParts()
+                .append(new WireBuffer(encoded.size() + 8)
+                        .message(DeleteRangeResponse.HEADER_FIELD_NUMBER, encoded)
+                        .varint(DeleteRangeResponse.DELETED_FIELD_NUMBER, count));
+        return limit.omitsRecords() ? response : response.append(previous);
     }
 }

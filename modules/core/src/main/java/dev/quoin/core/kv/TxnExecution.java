@@ -1,6 +1,5 @@
 package dev.quoin.core.kv;
 
-import dev.quoin.core.answer.HeapBudget;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.StoreTxn;
@@ -26,21 +25,21 @@ import org.jspecify.annotations.Nullable;
  * checked against the state, then it is done. So a transaction that fails has changed nothing. Used by one thread.
  */
 public final class TxnExecution {
-    private static final HeapBudget EVERY_MEMBER = HeapBudget.unbounded();
-
     private final StoreView view;
     private final @Nullable StoreTxn batch;
     private final @Nullable KeyWrites writes;
     private final TxnRequest request;
-    private final HeapBudget heap;
-    private final HeapBudget.Share answers;
+    private final ResponseLimit limit;
     private final PutCommand put = new PutCommand();
     private final Deque<Boolean> path = new ArrayDeque<>();
 
     private TxnExecution(
-            StoreView view, @Nullable StoreTxn batch, @Nullable KeyWrites writes, TxnRequest request, HeapBudget heap) {
-        this.heap = heap;
-        this.answers = heap.share();
+            StoreView view,
+            @Nullable StoreTxn batch,
+            @Nullable KeyWrites writes,
+            TxnRequest request,
+            ResponseLimit limit) {
+        this.limit = limit;
         this.view = view;
         this.batch = batch;
         this.writes = writes;
@@ -48,23 +47,29 @@ public final class TxnExecution {
     }
 
     /** For a transaction that may write. */
-    public static TxnExecution in(StoreTxn batch, KeyWrites writes, TxnRequest request) {
-        return new TxnExecution(batch, batch, writes, request, EVERY_MEMBER);
+    public static TxnExecution in(StoreTxn batch, KeyWrites writes, TxnRequest request, ResponseLimit limit) {
+        return new TxnExecution(batch, batch, writes, request, limit);
     }
 
-    /**
-     * For one that only reads.
-     *
-     * @param heap for its answer, while it is put together
-     */
-    public static TxnExecution reading(StoreView view, TxnRequest request, HeapBudget heap) {
-        return new TxnExecution(view, null, null, request, heap);
+    /** For a transaction that only reads. */
+    public static TxnExecution reading(StoreView view, TxnRequest request, ResponseLimit limit) {
+        return new TxnExecution(view, null, null, request, limit);
     }
 
     /** Whether a transaction changes nothing and can be answered from a view. */
     public static boolean isReadOnly(TxnRequest txn) {
         return txn.getSuccessList().stream().allMatch(RequestOp::hasRequestRange)
                 && txn.getFailureList().stream().allMatch(RequestOp::hasRequestRange);
+    }
+
+    /** Returns true if a read-only transaction names single keys only, so that its work does not grow with the data. */
+    public static boolean readsSingleKeys(TxnRequest txn) {
+        return txn.getCompareList().stream()
+                        .allMatch(compare -> compare.getRangeEnd().isEmpty())
+                && txn.getSuccessList().stream()
+                        .allMatch(op -> op.getRequestRange().getRangeEnd().isEmpty())
+                && txn.getFailureList().stream()
+                        .allMatch(op -> op.getRequestRange().getRangeEnd().isEmpty());
     }
 
     /** Whether a transaction that only reads is content with a member's own, perhaps stale, state. */
@@ -78,17 +83,16 @@ public final class TxnExecution {
      * Carries it out.
      *
      * @param header writes the response's header for the revision after the transaction
-     * @return the encoded response
+     * @return the encoded response, which is incomplete if the limit {@linkplain ResponseLimit#omitsRecords omits
+     *     records}
      * @throws RequestException when something in a taken branch cannot be done; nothing was changed then
      */
     public byte[] run(Headers header) {
         decide(request);
         Deque<Boolean> checked = new ArrayDeque<>(path);
         check(request, checked);
-        try (answers) {
-            Level level = execute(request);
-            return level.encode(header.encode(view.revision()));
-        }
+        Level level = execute(request);
+        return level.encode(header.encode(view.revision())).toByteArray();
     }
 
     /** Notes the outcome of each level's comparisons, in the order in which the levels are met. */
@@ -137,7 +141,7 @@ public final class TxnExecution {
         return level;
     }
 
-    private WireBuffer answer(RequestOp op) {
+    private ResponseParts answer(RequestOp op) {
         return switch (op.getRequestCase()) {
             case REQUEST_RANGE -> op(ResponseOp.RESPONSE_RANGE_FIELD_NUMBER, range(op));
             case REQUEST_PUT -> op(ResponseOp.RESPONSE_PUT_FIELD_NUMBER, put(op.getRequestPut()));
@@ -151,45 +155,45 @@ public final class TxnExecution {
         };
     }
 
-    private static WireBuffer op(int field, byte[] response) {
-        return new WireBuffer(response.length + 8).message(field, response);
+    private static ResponseParts op(int field, ResponseParts response) {
+        return new ResponseParts().message(field, response);
     }
 
-    private byte[] range(RequestOp op) {
+    /** A range changes nothing, so it is skipped if the response will not be sent. */
+    private ResponseParts range(RequestOp op) {
+        ResponseParts response = new ResponseParts();
+        if (limit.omitsRecords()) {
+            return response;
+        }
         RangeQuery query = RangeQuery.of(op.getRequestRange());
-        try (RangeRead read = new RangeRead(view, query, innerHeader(), this::allocate, heap)) {
+        try (RangeRead read = new RangeRead(view, query, innerHeader(view.revision()), this::allocate, limit.heap())) {
             while (!read.step(Integer.MAX_VALUE, Integer.MAX_VALUE, true)) {
                 // One step takes all keys there can be.
             }
-            return join(read.finish());
+            read.finish().forEach(response::append);
+        } catch (RequestException e) {
+            // The revision was checked before the first write, so only the memory limit can fail a range here.
+            limit.exceeded();
         }
+        return response;
     }
 
-    /** Answers within answers are copied into each other, two at a time. */
     private ByteBuffer allocate(int size) {
-        answers.take(2L * size);
+        limit.reserve(size);
         return ByteBuffer.allocate(size);
     }
 
-    private static byte[] join(List<ByteBuffer> parts) {
-        ByteBuffer whole = ByteBuffer.allocate(
-                parts.stream().mapToInt(ByteBuffer::remaining).reduce(0, Math::addExact));
-        parts.forEach(whole::put);
-        return whole.array();
-    }
-
-    private byte[] put(PutRequest request) {
+    private ResponseParts put(PutRequest request) {
         PutCommand command = put.of(request);
         byte[] previous = writes().put(batch(), command);
-        return KeyWrites.putResponse(innerHeader(), command, previous);
+        return new ResponseParts()
+                .append(KeyWrites.putResponse(innerHeader(view.revision()), command, previous, limit));
     }
 
-    private byte[] delete(DeleteRangeRequest deletion) {
+    private ResponseParts delete(DeleteRangeRequest deletion) {
         KeyRange range = KeyRange.of(
                 deletion.getKey().toByteArray(), deletion.getRangeEnd().toByteArray());
-        // The header comes after the deletion, whose revision it tells.
-        KeyWrites.Deleted deleted = writes().deleteRange(batch(), range, deletion.getPrevKv());
-        return KeyWrites.deleteResponse(innerHeader(), deleted);
+        return writes().deleteRange(batch(), range, deletion.getPrevKv(), TxnExecution::innerHeader, limit);
     }
 
     private StoreTxn batch() {
@@ -201,8 +205,8 @@ public final class TxnExecution {
     }
 
     /** Inner responses say only at which revision, and those of nested transactions not even that. */
-    private WireBuffer innerHeader() {
-        return new WireBuffer(16).varint(ResponseHeader.REVISION_FIELD_NUMBER, view.revision());
+    private static WireBuffer innerHeader(long revision) {
+        return new WireBuffer(16).varint(ResponseHeader.REVISION_FIELD_NUMBER, revision);
     }
 
     private static List<RequestOp> branch(TxnRequest txn, boolean succeeded) {
@@ -218,19 +222,18 @@ public final class TxnExecution {
 
     private static final class Level {
         private final boolean succeeded;
-        private final WireBuffer responses = new WireBuffer(64);
+        private final ResponseParts responses = new ResponseParts();
 
         Level(boolean succeeded) {
             this.succeeded = succeeded;
         }
 
-        byte[] encode(WireBuffer header) {
-            byte[] all = responses.toByteArray();
-            return new WireBuffer(header.size() + all.length + 8)
-                    .message(TxnResponse.HEADER_FIELD_NUMBER, header)
-                    .bool(TxnResponse.SUCCEEDED_FIELD_NUMBER, succeeded)
-                    .append(all, 0, all.length)
-                    .toByteArray();
+        ResponseParts encode(WireBuffer header) {
+            return new ResponseParts()
+                    .append(new WireBuffer(header.size() + 4)
+                            .message(TxnResponse.HEADER_FIELD_NUMBER, header)
+                            .bool(TxnResponse.SUCCEEDED_FIELD_NUMBER, succeeded))
+                    .append(responses);
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.quoin.core.lease;
 
 import dev.quoin.core.answer.RequestException;
-import dev.quoin.core.store.LeaseKeys;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.protocol.error.EtcdError;
 
@@ -49,7 +48,7 @@ public final class LeaseWrites {
         if (LeaseTable.find(txn.backend(), id) == null) {
             throw new RequestException(EtcdError.LEASE_NOT_FOUND);
         }
-        LeaseKeys.of(txn.backend(), id).forEach(txn::delete);
+        txn.deleteKeysOf(id);
         LeaseTable.delete(txn.tables(), id);
         lessor.revoked(id);
     }

@@ -103,7 +103,8 @@ final class ConsensusParts {
                 pending,
                 events,
                 new ApplyTimes(host, options.metering().slowApply(), environment.tracing()),
-                recorder);
+                recorder,
+                options.requests().heapBytes());
 
         parts.add(() -> pending.failAll(EtcdError.STOPPED));
         consensus = parts.add(engine.apply(machine));

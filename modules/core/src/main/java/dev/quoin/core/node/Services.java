@@ -137,7 +137,7 @@ final class Services {
                         writes,
                         log.reads,
                         ranges,
-                        new TxnReads(state, authorizer, heap),
+                        new TxnReads(state, authorizer, readers, heap),
                         storage.compactor,
                         config.options().requests().maxTxnOps())
                 .register(methods);

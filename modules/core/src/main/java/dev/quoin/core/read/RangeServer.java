@@ -68,7 +68,9 @@ public final class RangeServer {
         StoreView view = views.current(call.loop());
         rules.requireRead(call, query.range());
         RangeRead read = new RangeRead(view, query, headers.encode(view.revision()), call::allocate, heap);
-        if (tuning.loopKeys() > 0 && read.step(tuning.loopKeys(), LOOP_BYTES, false)) {
+        // A scan of the past skips deleted keys, so the number of keys that it returns does not bound its work.
+        boolean isBounded = query.range().single() || view.isHead(view.checkRevision(query.revision()));
+        if (isBounded && tuning.loopKeys() > 0 && read.step(tuning.loopKeys(), LOOP_BYTES, false)) {
             finish(call, query, read, begun);
             return;
         }

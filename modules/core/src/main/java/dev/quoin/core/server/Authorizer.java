@@ -41,7 +41,8 @@ public final class Authorizer {
 
     /** The keys that hang on leases, as this member knows them now; used before the caller returns to its loop. */
     KeysOfLease keysOfLease(Call call) {
-        return lease -> LeaseKeys.of(views.current(call.loop()).backend(), lease);
+        return (lease, visitor) ->
+                LeaseKeys.forEach(views.current(call.loop()).backend(), lease, Long.MAX_VALUE, visitor);
     }
 
     /** Passes a request on whose caller may do everything. */

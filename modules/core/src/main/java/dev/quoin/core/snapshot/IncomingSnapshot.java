@@ -5,6 +5,7 @@ import dev.quoin.api.consensus.SnapshotSink;
 import dev.quoin.api.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,7 @@ public final class IncomingSnapshot implements SnapshotSink {
     private final SnapshotMeta meta;
     private final ReplaceableBackend present;
     private final BackendHome.Staged staged;
-    private final Runnable replaced;
+    private final Consumer<Runnable> install;
     private final Runnable over;
     private @Nullable ArrivingState state;
     private boolean ended;
@@ -24,15 +25,15 @@ public final class IncomingSnapshot implements SnapshotSink {
     /**
      * Begins.
      *
-     * @param replaced is told when the new state is in place
+     * @param install runs the swap of the backends that it is given, while no one else writes
      * @param over is told when the snapshot is, one way or the other
      */
-    public IncomingSnapshot(SnapshotMeta meta, ReplaceableBackend present, Runnable replaced, Runnable over) {
+    public IncomingSnapshot(SnapshotMeta meta, ReplaceableBackend present, Consumer<Runnable> install, Runnable over) {
         this.over = over;
         this.meta = meta;
         this.present = present;
         this.staged = present.home().stage();
-        this.replaced = replaced;
+        this.install = install;
     }
 
     @Override
@@ -64,11 +65,10 @@ public final class IncomingSnapshot implements SnapshotSink {
         try {
             arrived.end();
             ended = true;
-            present.replace(staged);
+            install.accept(() -> present.replace(staged));
         } catch (StorageException e) {
             throw new IOException(e.getMessage(), e);
         }
-        replaced.run();
         over.run();
     }
 

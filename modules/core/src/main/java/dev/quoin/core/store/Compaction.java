@@ -16,7 +16,11 @@ public final class Compaction {
     private final Clock clock;
     private long stepBegan;
     private long stepNanos;
-    private byte[] position;
+
+    /** The store's generation that {@link #position} belongs to. */
+    private long generation;
+
+    private byte[] position = Keys.EMPTY;
     private long upTo;
     /** A walk that was cut off by the end of the process: some of what it comes to is gone already. */
     private boolean isAgain;
@@ -26,9 +30,13 @@ public final class Compaction {
         this.store = store;
         this.rowsAStep = rowsAStep;
         this.clock = clock;
-        this.upTo = store.compacted();
-        this.position = LogRow.lowerBound(Math.max(0, store.compactedDone()));
-        this.isAgain = isPending();
+        restart();
+    }
+
+    private void restart() {
+        generation = store.generation();
+        position = LogRow.lowerBound(Math.max(0, store.compactedDone()));
+        isAgain = isPending();
     }
 
     /** Whether something is left to do. */
@@ -41,7 +49,6 @@ public final class Compaction {
         if (!isPending()) {
             return true;
         }
-        upTo = store.compacted();
         boolean done = store.removalStep(new Step());
         stepNanos = clock.nanoTime() - stepBegan;
         return done && !isPending();
@@ -68,6 +75,15 @@ public final class Compaction {
         /** True when all rows up to the compacted revision have been seen. */
         boolean run(WriteTxn txn) {
             stepBegan = clock.nanoTime();
+            // The store can be replaced until the step holds the writer's lock, so its state is read only now.
+            if (generation != store.generation()) {
+                restart();
+            }
+            if (!isPending()) {
+                upTo = store.compactedDone();
+                return true;
+            }
+            upTo = store.compacted();
             try (Cursor rows = txn.cursor(Tables.LOG, position, LogRow.lowerBound(upTo + 1))) {
                 boolean on = rows.first();
                 for (int seen = 0; on && seen < rowsAStep; seen++) {

@@ -20,13 +20,26 @@ final class KeyCount {
             return 0;
         }
         long now = atHead(view.backend(), range.from(), range.to());
-        long since = view.revision() - revision;
-        if (since <= 0) {
-            return now;
+        return view.isHead(revision) ? now : inPast(view, range, revision, now);
+    }
+
+    /** Takes back the changes since a revision, or scans the range if there are more changes than keys. */
+    private static long inPast(StoreView view, KeyRange range, long revision, long now) {
+        long maxRows = now + BlockCounts.MAX_KEYS;
+        if (view.revision() - revision < maxRows) {
+            try (Cursor rows = view.backend().cursor(Tables.LOG, LogRow.lowerBound(revision + 1), null)) {
+                long count = now;
+                boolean on = rows.first();
+                for (long seen = 0; on && seen < maxRows; seen++, on = rows.next()) {
+                    LogRow row = LogRow.read(rows.key(), rows.value());
+                    count -= range.contains(row.key()) ? change(row) : 0;
+                }
+                if (!on) {
+                    return count;
+                }
+            }
         }
-        return since < now + BlockCounts.MAX_KEYS
-                ? now - changeSince(view.backend(), range, revision)
-                : scan(view, range, revision);
+        return scan(view, range, revision);
     }
 
     private static long scan(StoreView view, KeyRange range, long revision) {
@@ -77,20 +90,6 @@ final class KeyCount {
             }
         }
         return count;
-    }
-
-    /** How many more keys there are than at a revision. */
-    private static long changeSince(ReadView view, KeyRange range, long revision) {
-        long change = 0;
-        try (Cursor rows = view.cursor(Tables.LOG, LogRow.lowerBound(revision + 1), null)) {
-            for (boolean on = rows.first(); on; on = rows.next()) {
-                LogRow row = LogRow.read(rows.key(), rows.value());
-                if (range.contains(row.key())) {
-                    change += change(row);
-                }
-            }
-        }
-        return change;
     }
 
     private static int change(LogRow row) {

@@ -5,9 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.core.answer.RequestException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 
@@ -21,7 +18,7 @@ public final class KeyHash {
     private static final byte[] BUCKET = "key".getBytes(US_ASCII);
     private static final byte SEPARATOR = '_';
     private static final byte DELETION_MARK = 't';
-    private static final int REVISIONS_A_LOOK = 256;
+    private static final int CHANGES_PER_STOP_CHECK = 256;
     private static final int REVISION_SIZE = 2 * Long.BYTES + 1;
     private static final KeyRange EVERYTHING = new KeyRange(Keys.EMPTY, null, false);
 
@@ -86,40 +83,26 @@ public final class KeyHash {
 
     private void addAll() {
         crc.update(BUCKET);
-        try (Cursor rows = view.backend().sweep(Tables.LOG, null, LogRow.lowerBound(revision + 1))) {
-            long revisions = 0;
+        try (Cursor rows = view.backend().sweep(Tables.LOG, null, LogRow.lowerBound(revision + 1));
+                RevisionChanges changes = new RevisionChanges()) {
+            long seen = 0;
             boolean on = rows.first();
             while (on) {
-                long current = LogRow.revision(rows.key());
-                List<LogRow> sameRevision = new ArrayList<>(1);
-                while (on && LogRow.revision(rows.key()) == current) {
-                    sameRevision.add(LogRow.read(rows.key(), rows.value()));
-                    on = rows.next();
-                }
-                addRevision(sameRevision);
-                if (++revisions % REVISIONS_A_LOOK == 0 && stop.getAsBoolean()) {
-                    throw new Interrupted();
+                on = changes.load(rows);
+                for (Change change = changes.next(view); change != null; change = changes.next(view)) {
+                    if (counts(change)) {
+                        add(change);
+                    }
+                    if (++seen % CHANGES_PER_STOP_CHECK == 0 && stop.getAsBoolean()) {
+                        throw new Interrupted();
+                    }
                 }
             }
         }
     }
 
-    private void addRevision(List<LogRow> rows) {
-        List<Change> changes = new ArrayList<>(rows.size());
-        for (LogRow row : rows) {
-            LogRow.Overtaken overtaken = row.overtaken();
-            if (overtaken != null && row.revision() > compacted) {
-                changes.add(new Change(row.revision(), overtaken.sub(), false, overtaken.record()));
-            }
-            if (counts(row)) {
-                changes.add(new Change(row.revision(), row.sub(), row.deletion(), version(row)));
-            }
-        }
-        changes.sort(Comparator.comparingInt(Change::sub));
-        changes.forEach(this::add);
-    }
-
-    private boolean counts(LogRow row) {
+    private boolean counts(Change change) {
+        LogRow row = change.row();
         if (row.revision() > compacted) {
             return true;
         }
@@ -131,7 +114,12 @@ public final class KeyHash {
         return found == null ? 0 : fields.read(found).modRevision();
     }
 
-    private byte[] version(LogRow row) {
+    private byte[] version(Change change) {
+        LogRow row = change.row();
+        LogRow.Overtaken overtaken = change.overtaken();
+        if (overtaken != null) {
+            return overtaken.record();
+        }
         if (row.deletion()) {
             return KvRecord.encodeTombstone(row.key(), 0);
         }
@@ -144,15 +132,15 @@ public final class KeyHash {
     }
 
     private void add(Change change) {
-        ByteBuffer key = ByteBuffer.allocate(REVISION_SIZE + (change.deletion ? 1 : 0))
-                .putLong(change.revision)
+        ByteBuffer key = ByteBuffer.allocate(REVISION_SIZE + (change.isDeletion() ? 1 : 0))
+                .putLong(change.row().revision())
                 .put(SEPARATOR)
-                .putLong(change.sub);
-        if (change.deletion) {
+                .putLong(change.sub());
+        if (change.isDeletion()) {
             key.put(DELETION_MARK);
         }
         crc.update(key.array());
-        crc.update(change.version);
+        crc.update(version(change));
     }
 
     /** The computation was stopped. */
@@ -163,6 +151,4 @@ public final class KeyHash {
             super("stopped");
         }
     }
-
-    private record Change(long revision, int sub, boolean deletion, byte[] version) {}
 }

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * or {@link #delete}. Used by one thread.
  */
 final class KeyRows {
+    private static final int ROW_OVERHEAD = 80;
+
     private final WriteTxn txn;
     private final BlockCounts counts;
     private final KvRecord previous = new KvRecord();
@@ -98,8 +100,15 @@ final class KeyRows {
         return new LogRow(revision, key, sub, true, false, set.previous(), -1, overtaken).value();
     }
 
-    /** By how much the changes have altered the store's {@linkplain StoreSize size}. */
-    long addedBytes() {
-        return addedBytes;
+    /** Returns and resets the change in the store's {@linkplain StoreSize size}. */
+    long takeAddedBytes() {
+        long added = addedBytes;
+        addedBytes = 0;
+        return added;
+    }
+
+    /** Estimates the heap that one change takes until it is committed: up to five rows, and an event. */
+    static long heapBytes(byte[] key, int recordBytes) {
+        return 6L * (ROW_OVERHEAD + key.length) + recordBytes;
     }
 }

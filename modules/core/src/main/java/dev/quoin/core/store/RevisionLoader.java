@@ -101,7 +101,7 @@ public final class RevisionLoader implements AutoCloseable {
     private void grow(int bytes) {
         batchBytes += bytes;
         if (batchBytes > BATCH_BYTES) {
-            size += keys.addedBytes();
+            size += keys.takeAddedBytes();
             commit(0);
             txn = backend.begin();
             counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
@@ -140,7 +140,7 @@ public final class RevisionLoader implements AutoCloseable {
 
     /** Writes where the store stands, and makes all of it durable. */
     public void finish(End end) {
-        long bytes = size + keys.addedBytes();
+        long bytes = size + keys.takeAddedBytes();
         StoreMeta.REVISION.write(txn, end.revision(), bytes, end.compactedDone() == null ? -1 : end.compactedDone());
         StoreMeta.TERM.write(txn, end.term());
         if (end.compacted() != null) {

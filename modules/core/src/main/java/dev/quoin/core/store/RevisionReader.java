@@ -1,7 +1,6 @@
 package dev.quoin.core.store;
 
 import dev.quoin.api.storage.Cursor;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,32 +8,42 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads past changes back from the revision log, revision by revision, for watchers that start in the past. Used by one
- * thread; holds a view open while it is, so it is closed after a batch.
+ * Reads the events of past revisions from the revision log, for watchers that are behind. Used by one thread. Closing
+ * the reader closes its view.
  */
 public final class RevisionReader implements AutoCloseable {
+    /** Each scanned row counts this much toward the limit, so that the limit bounds time as well as memory. */
+    private static final int ROW_BYTES = 100;
+
     private final StoreView view;
     private final Cursor rows;
-    private final KvRecord probe = new KvRecord();
+    private final long maxBytes;
     private boolean on;
 
-    /** Begins at a revision, which must not lie before the compacted one. */
-    public RevisionReader(StoreView view, long from) {
+    /**
+     * Opens a reader.
+     *
+     * @param from the first revision; not less than the compacted revision
+     * @param maxBytes the size above which a revision is reported as {@linkplain RevisionEvents#isLarge large}
+     */
+    public RevisionReader(StoreView view, long from, long maxBytes) {
         this.view = view;
-        rows = view.backend().cursor(Tables.LOG, LogRow.lowerBound(from), null);
+        this.maxBytes = maxBytes;
+        // The upper bound hides the parts of an unfinished revision.
+        rows = view.backend().cursor(Tables.LOG, LogRow.lowerBound(from), LogRow.lowerBound(view.revision() + 1));
         on = rows.first();
     }
 
-    /** The revision of the view: everything up to here is seen when {@link #next} returns null. */
+    /** Returns the revision of the view. When {@link #next} returns null, all revisions up to it have been read. */
     public long viewRevision() {
         return view.revision();
     }
 
     /**
-     * The changes of the next revision whose keys are wanted; an empty list where a revision has none of them; null at
-     * the end.
+     * Returns the events of the next revision whose keys are wanted, or null at the end. The list of events may be
+     * empty. The reader cannot continue after a large revision.
      *
-     * @param withPrevious whether the events carry the versions before
+     * @param withPrevious whether the events carry the previous versions
      */
     public @Nullable RevisionEvents next(Predicate<byte[]> wanted, boolean withPrevious) {
         if (!on) {
@@ -42,10 +51,18 @@ public final class RevisionReader implements AutoCloseable {
         }
         long revision = LogRow.revision(rows.key());
         List<Placed> found = new ArrayList<>();
+        long bytes = 0;
         while (on && LogRow.revision(rows.key()) == revision) {
+            if (bytes > maxBytes) {
+                return RevisionEvents.large(revision);
+            }
             LogRow row = LogRow.read(rows.key(), rows.value());
+            bytes += ROW_BYTES;
             if (wanted.test(row.key())) {
-                collect(row, withPrevious, found);
+                if (row.overtaken() != null) {
+                    bytes += collect(new Change(row, row.overtaken()), withPrevious, found);
+                }
+                bytes += collect(new Change(row, null), withPrevious, found);
             }
             on = rows.next();
         }
@@ -53,36 +70,11 @@ public final class RevisionReader implements AutoCloseable {
         return new RevisionEvents(revision, found.stream().map(Placed::event).toList());
     }
 
-    private void collect(LogRow row, boolean withPrevious, List<Placed> found) {
-        byte[] previous = withPrevious && !isNew(row) ? versionAt(row.key(), row.revision() - 1) : null;
-        LogRow.Overtaken overtaken = row.overtaken();
-        if (overtaken != null) {
-            found.add(new Placed(overtaken.sub(), new Event(false, row.key(), overtaken.record(), previous)));
-        }
-        byte[] record = row.deletion()
-                ? KvRecord.encodeTombstone(row.key(), row.revision())
-                : version(row.key(), row.revision());
-        found.add(new Placed(row.sub(), new Event(row.deletion(), row.key(), record, previous)));
-    }
-
-    private static boolean isNew(LogRow row) {
-        LogRow.Overtaken overtaken = row.overtaken();
-        return overtaken == null ? row.creation() : overtaken.creation();
-    }
-
-    /** The version that a revision made. An older one in its place would be a lie to watchers. */
-    private byte[] version(byte[] key, long revision) {
-        ByteBuffer found = view.at(key, revision);
-        if (found == null || probe.read(found).modRevision() != revision) {
-            throw new IllegalStateException(
-                    "the log names revision " + revision + " of a key that has no such version");
-        }
-        return Keys.copy(found);
-    }
-
-    private byte @Nullable [] versionAt(byte[] key, long revision) {
-        ByteBuffer found = view.at(key, revision);
-        return found == null ? null : Keys.copy(found);
+    /** Adds the event of a change, and returns its size in memory. */
+    private int collect(Change change, boolean withPrevious, List<Placed> found) {
+        Event event = change.event(view, withPrevious);
+        found.add(new Placed(change.sub(), event));
+        return event.footprint();
     }
 
     @Override

@@ -31,6 +31,7 @@ public final class Store {
     private final StorageBackend backend;
     private final ReentrantLock writer = new ReentrantLock();
     private final KnownBlocks blocks;
+    private final int partBytes;
     private final StoreSize size = new StoreSize();
 
     /**
@@ -39,6 +40,15 @@ public final class Store {
      */
     private final AtomicLong commits = new AtomicLong();
 
+    /** Written only under the writer's lock. */
+    private final AtomicLong progress = new AtomicLong();
+
+    /** The number of times that a snapshot has replaced the backend. */
+    private volatile long generation;
+
+    /** True while the backend holds parts of the next revision. */
+    private volatile boolean hasUnfinished;
+
     private volatile long revision;
     private volatile long compacted;
     private volatile long compactedDone;
@@ -46,6 +56,7 @@ public final class Store {
     private Store(StorageBackend backend, Tuning tuning) {
         this.backend = backend;
         this.blocks = new KnownBlocks(tuning.knownBlocks());
+        this.partBytes = tuning.partBytes();
     }
 
     /**
@@ -59,6 +70,7 @@ public final class Store {
 
     /** Opens it with the tuning of a member. */
     public static Store open(StorageBackend backend, Tuning tuning) {
+        UnfinishedRevision.rollBack(backend, tuning);
         Store store = new Store(backend, tuning);
         store.load();
         store.markFormat();
@@ -79,18 +91,40 @@ public final class Store {
     }
 
     /**
-     * The backend was replaced: what is kept in memory of it is read anew. By the thread that writes, between batches.
+     * Replaces the content of the backend, and reloads the state that is cached here. Called by the apply thread,
+     * between batches.
+     *
+     * <p>The swap runs under the writer's lock and counts as a commit. Otherwise a compaction step could write the old
+     * revision into the new content, and a reader could pair the new rows with the old revision.
+     *
+     * @param swap puts the new content in place; if it throws, the old content must still be there
      */
-    public void replaced() {
+    public void replace(Runnable swap) {
         writer.lock();
+        commits.incrementAndGet();
         try {
-            commits.incrementAndGet();
+            swap.run();
+            generation = generation + 1;
             blocks.clear();
             load();
-            commits.incrementAndGet();
         } finally {
+            commits.incrementAndGet();
             writer.unlock();
         }
+    }
+
+    /** Returns the number of times that the content was {@linkplain #replace replaced}. */
+    long generation() {
+        return generation;
+    }
+
+    /** Returns a counter that rises while the writer works through a long request. Thread-safe. */
+    public long progress() {
+        return progress.getOpaque();
+    }
+
+    void progressed() {
+        progress.setOpaque(progress.getPlain() + 1);
     }
 
     /** From now on only versions that know of later rules open the data. */
@@ -153,15 +187,17 @@ public final class Store {
             return;
         }
         ReadView view;
+        long scanned;
         writer.lock();
         try {
+            scanned = generation;
             view = backend.openView();
             size.beginScan();
         } finally {
             writer.unlock();
         }
         try (view) {
-            long found = StoreSize.scan(view, isWanted);
+            long found = StoreSize.scan(view, () -> generation == scanned && isWanted.getAsBoolean());
             writer.lock();
             try {
                 if (isWanted.getAsBoolean()) {
@@ -183,11 +219,16 @@ public final class Store {
         long before = commits.get();
         long last = revision;
         long gone = compacted;
+        boolean partial = hasUnfinished;
         ReadView view = backend.openView();
         if ((before & 1) == 0 && commits.get() == before) {
-            return new StoreView(view, last, gone);
+            return new StoreView(view, last, gone, partial);
         }
-        return new StoreView(view, StoreMeta.REVISION.read(view, FIRST_REVISION), StoreMeta.COMPACTED.read(view, -1));
+        return new StoreView(
+                view,
+                StoreMeta.REVISION.read(view, FIRST_REVISION),
+                StoreMeta.COMPACTED.read(view, -1),
+                UnfinishedRevision.isMarked(view));
     }
 
     /**
@@ -217,9 +258,21 @@ public final class Store {
 
     /** Begins a batch of writes. {@link #commit} or {@link #rollback} ends it, on the same thread. */
     public StoreTxn begin() {
+        return begin((revisions, appliedIndex) -> {});
+    }
+
+    /**
+     * Begins a batch of several requests.
+     *
+     * @param listener receives the requests that are committed before the end of the batch
+     */
+    public StoreTxn begin(StoreTxn.Listener listener) {
         writer.lock();
         try {
-            return new StoreTxn(backend.begin(), revision, compacted, blocks);
+            if (hasUnfinished) {
+                throw new IllegalStateException("a large revision has failed; the store must be opened again");
+            }
+            return new StoreTxn(this, backend.begin(), blocks, partBytes, listener);
         } catch (RuntimeException e) {
             writer.unlock();
             throw e;
@@ -233,15 +286,8 @@ public final class Store {
      * @return its revisions with their events
      */
     public List<RevisionEvents> commit(StoreTxn batch, long appliedIndex) {
-        try (WriteTxn txn = batch.tables()) {
-            batch.finish();
-            List<RevisionEvents> revisions = batch.revisions();
-            if (!revisions.isEmpty()) {
-                size.add(batch.addedBytes());
-                size.write(txn, batch.revision(), compactedDone);
-            }
-            publish(txn, appliedIndex, batch.revision(), batch.compacted(), compactedDone);
-            return revisions;
+        try {
+            return commit(batch, appliedIndex, false);
         } catch (RuntimeException | Error e) {
             blocks.clear();
             throw e;
@@ -250,7 +296,35 @@ public final class Store {
         }
     }
 
-    /** Forgets a batch. */
+    /**
+     * Commits the ended requests of a batch, and a part of the current one. The caller keeps the writer's lock.
+     *
+     * @param appliedIndex the last log entry before the current request
+     * @return the revisions of the ended requests
+     */
+    List<RevisionEvents> commitPart(StoreTxn batch, long appliedIndex) {
+        return commit(batch, appliedIndex, true);
+    }
+
+    private List<RevisionEvents> commit(StoreTxn batch, long appliedIndex, boolean isPart) {
+        try (WriteTxn txn = batch.tables()) {
+            List<RevisionEvents> revisions = batch.finish();
+            if (!revisions.isEmpty()) {
+                size.add(batch.takeAddedBytes());
+                size.write(txn, batch.endedRevision(), compactedDone);
+            }
+            commits.incrementAndGet();
+            txn.commit(appliedIndex);
+            revision = batch.endedRevision();
+            compacted = batch.compacted();
+            hasUnfinished = isPart;
+            commits.incrementAndGet();
+            progressed();
+            return revisions;
+        }
+    }
+
+    /** Discards the uncommitted writes of a batch. Committed parts of a request are rolled back at the next open. */
     public void rollback(StoreTxn batch) {
         try (WriteTxn txn = batch.tables()) {
             blocks.clear();
@@ -258,15 +332,6 @@ public final class Store {
         } finally {
             writer.unlock();
         }
-    }
-
-    private void publish(WriteTxn txn, long appliedIndex, long newRevision, long newCompacted, long newDone) {
-        commits.incrementAndGet();
-        txn.commit(appliedIndex);
-        revision = newRevision;
-        compacted = newCompacted;
-        compactedDone = newDone;
-        commits.incrementAndGet();
     }
 
     /** Checks whether a compaction can be asked for. */
@@ -290,7 +355,10 @@ public final class Store {
             if (done) {
                 StoreMeta.COMPACTED_DONE.write(txn, doneUpTo);
             }
-            publish(txn, backend.appliedIndex(), revision, compacted, doneUpTo);
+            commits.incrementAndGet();
+            txn.commit(backend.appliedIndex());
+            compactedDone = doneUpTo;
+            commits.incrementAndGet();
             return done;
         } finally {
             writer.unlock();

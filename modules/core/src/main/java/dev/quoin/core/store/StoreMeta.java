@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 enum StoreMeta {
     /** The version of the tables' format. */
     FORMAT("format"),
+    /** The format that the tables return to after an {@link UnfinishedRevision}; absent otherwise. */
+    FORMAT_BEFORE("format_before"),
     /** The term of the last applied entry. */
     TERM("term"),
     /**
@@ -40,6 +42,10 @@ enum StoreMeta {
 
     void write(WriteTxn txn, long value) {
         txn.put(Tables.META, key, Keys.ofLong(value));
+    }
+
+    void delete(WriteTxn txn) {
+        txn.delete(Tables.META, key);
     }
 
     void write(WriteTxn txn, long value, long second, long third) {

@@ -8,46 +8,88 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes of a batch of requests, as one transaction of the backend. Each request that changes keys makes one
- * revision: {@link #endRequest} closes it. Reads through this view see all writes so far. Used by the apply thread.
+ * The writes of a batch of requests. Each request that changes keys makes one revision, which {@link #endRequest}
+ * closes. Reads through this view see all writes so far. Used by the apply thread.
+ *
+ * <p>A batch is normally one transaction of the backend. A request that writes more than fits in memory is committed in
+ * parts, which readers do not see and which a crash rolls back (see {@link UnfinishedRevision}). This imposes two rules
+ * on callers. Any change of a key can replace {@link #tables}, so no cursor may be open during one. And a request
+ * writes to other tables only after its last change of a key, because only changes of keys can be rolled back.
  */
 public final class StoreTxn extends StoreView {
-    private final WriteTxn txn;
-    private final List<RevisionEvents> revisions = new ArrayList<>();
-    /** Where the changes of the revision under way stand, by key; kept only from its second change on. */
+    /** Deletions look up this many bytes of keys at a time, at most. */
+    private static final int CHUNK_BYTES = 256 << 10;
+
+    private final Store store;
+    private final KnownBlocks blocks;
+    private final int partBytes;
+    private final Listener listener;
+
+    private WriteTxn txn;
+    private BlockCounts counts;
+    private KeyRows rows;
+
+    /** The revisions of the ended requests that are not committed. */
+    private List<RevisionEvents> revisions = new ArrayList<>();
+
+    private long current;
+    private long compacted;
+    private long appliedIndex;
+
+    /** The change in the store's size from the ended requests that are not committed. */
+    private long addedBytes;
+
+    /** The heap size of the uncommitted writes of the ended requests. */
+    private long batchBytes;
+
+    /** The events of the current request; empty once it has committed a part. */
+    private List<Event> events = new ArrayList<>();
+
+    /** The positions in {@link #events} by key, without the first event. */
     private final Map<ByteBuffer, Integer> places = new HashMap<>();
 
-    private final BlockCounts counts;
-    private final KeyRows rows;
+    private int changes;
+    private boolean isLarge;
 
-    /**
-     * The key whose latest version was looked up or written last: a transaction that compares a key tends to put it
-     * next.
-     */
+    /** The change in the store's size from the committed parts of the current request. */
+    private long requestAddedBytes;
+
+    /** The heap size of the uncommitted writes of the current request. */
+    private long requestBytes;
+
+    /** The key that was read or written last. A transaction that compares a key tends to put it next. */
     private byte @Nullable [] lastKey;
 
     private byte @Nullable [] lastHead;
 
-    private List<Event> events = new ArrayList<>();
-    private long current;
-    private long compacted;
+    /** Receives the earlier requests of a batch, which are committed with the first part of a large request. */
+    @FunctionalInterface
+    public interface Listener {
+        /** Called on the apply thread, after the commit. Must not write to the store. */
+        void committed(List<RevisionEvents> revisions, long appliedIndex);
+    }
 
-    StoreTxn(WriteTxn txn, long revision, long compacted, KnownBlocks blocks) {
-        super(txn, revision, compacted);
+    StoreTxn(Store store, WriteTxn txn, KnownBlocks blocks, int partBytes, Listener listener) {
+        super(txn, store.revision(), store.compacted());
+        this.store = store;
+        this.blocks = blocks;
+        this.partBytes = partBytes;
+        this.listener = listener;
         this.txn = txn;
         this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
         this.rows = new KeyRows(txn, counts);
-        this.current = revision;
-        this.compacted = compacted;
+        this.current = store.revision();
+        this.compacted = store.compacted();
     }
 
-    /** The revision as of all ended requests, or within one that has changed something the one it makes. */
+    /** Returns the revision of the ended requests, or the next one if the current request has changed a key. */
     @Override
     public long revision() {
-        return events.isEmpty() ? current : current + 1;
+        return changes == 0 ? current : current + 1;
     }
 
     @Override
@@ -55,7 +97,12 @@ public final class StoreTxn extends StoreView {
         return compacted;
     }
 
-    /** The backend's transaction, for tables beside the keys. */
+    @Override
+    public WriteTxn backend() {
+        return txn;
+    }
+
+    /** Returns the backend's transaction, for tables other than those of keys. Valid until the next change of a key. */
     public WriteTxn tables() {
         return txn;
     }
@@ -64,41 +111,108 @@ public final class StoreTxn extends StoreView {
      * Sets a key.
      *
      * @param source holds the value
-     * @return the version before, or null
+     * @return the previous version, or null
      */
     public byte @Nullable [] put(byte[] key, byte[] source, int valueFrom, int valueLength, long lease) {
+        commitPartIfFull();
         byte[] before = headArray(key);
         long makes = current + 1;
-        KvRecord previous = rows.change(makes, events.size(), key, before);
+        KvRecord previous = rows.change(makes, changes, key, before);
         long created = previous == null ? makes : previous.createRevision();
         long version = previous == null ? 1 : previous.version() + 1;
         byte[] record = KvRecord.encode(key, created, makes, version, source, valueFrom, valueLength, lease);
         rows.set(record, version, lease);
         remember(key, record);
-        add(new Event(false, key, record, before));
+        add(new Event(false, key, record, before), record.length + (before == null ? 0 : before.length));
         return before;
     }
 
     /**
-     * Removes a key.
+     * Deletes a key.
      *
-     * @return the version before, or null when there was none and so nothing changed
+     * @return the previous version, or null if the key did not exist
      */
     public byte @Nullable [] delete(byte[] key) {
         byte[] before = headArray(key);
-        if (before == null) {
-            return null;
+        if (before != null) {
+            delete(key, before);
         }
+        return before;
+    }
+
+    private void delete(byte[] key, byte[] before) {
+        commitPartIfFull();
         long makes = current + 1;
-        KvRecord previous = rows.change(makes, events.size(), key, before);
+        KvRecord previous = rows.change(makes, changes, key, before);
         // Watchers get the version from before the revision.
-        byte[] outlived = previous != null && previous.modRevision() == makes
+        byte[] outlived = !isLarge && previous != null && previous.modRevision() == makes
                 ? placed(key).previous()
                 : before;
         rows.delete();
         remember(key, null);
-        add(new Event(true, key, KvRecord.encodeTombstone(key, makes), outlived));
-        return before;
+        add(new Event(true, key, KvRecord.encodeTombstone(key, makes), outlived), before.length);
+    }
+
+    /**
+     * Deletes the keys of a range in ascending order.
+     *
+     * @param deleted receives the previous version of each key
+     * @return the number of deleted keys
+     */
+    public long delete(KeyRange range, Consumer<byte[]> deleted) {
+        if (range.single()) {
+            byte[] before = delete(range.from());
+            if (before == null) {
+                return 0;
+            }
+            deleted.accept(before);
+            return 1;
+        }
+        long count = 0;
+        List<byte[]> records = new ArrayList<>();
+        byte[] from = range.from();
+        boolean more = true;
+        while (more) {
+            more = readChunk(new KeyRange(from, range.to(), false), records);
+            for (byte[] record : records) {
+                from = KvRecord.keyOf(ByteBuffer.wrap(record));
+                delete(from, record);
+                deleted.accept(record);
+            }
+            count += records.size();
+            records.clear();
+        }
+        return count;
+    }
+
+    /** Copies the first records of a range, and returns true if more may follow. */
+    private boolean readChunk(KeyRange range, List<byte[]> records) {
+        try (KeyScan scan = scan(range, revision())) {
+            for (long bytes = 0; bytes < CHUNK_BYTES; bytes += records.getLast().length) {
+                if (!scan.next()) {
+                    return false;
+                }
+                records.add(Keys.copy(scan.record()));
+            }
+            return true;
+        }
+    }
+
+    /** Deletes the keys that are attached to a lease, in ascending order. */
+    public void deleteKeysOf(long lease) {
+        List<byte[]> keys = LeaseKeys.chunk(txn, lease, Keys.EMPTY, CHUNK_BYTES);
+        while (!keys.isEmpty()) {
+            keys.forEach(this::delete);
+            keys = LeaseKeys.chunk(txn, lease, Keys.after(keys.getLast()), CHUNK_BYTES);
+        }
+    }
+
+    /** Visits the keys that are attached to a lease, in ascending order. The visitor must not write. */
+    public void forEachKeyOf(long lease, Consumer<byte[]> visitor) {
+        LeaseKeys.forEach(txn, lease, Long.MAX_VALUE, key -> {
+            store.progressed();
+            visitor.accept(key);
+        });
     }
 
     @Override
@@ -123,22 +237,51 @@ public final class StoreTxn extends StoreView {
         return events.get(places.getOrDefault(ByteBuffer.wrap(key), 0));
     }
 
-    private void add(Event event) {
+    private void add(Event event, int recordBytes) {
+        requestBytes += KeyRows.heapBytes(event.key(), recordBytes);
+        changes++;
+        if (isLarge) {
+            return;
+        }
         if (!events.isEmpty()) {
             places.put(ByteBuffer.wrap(event.key()), events.size());
         }
         events.add(event);
     }
 
-    /** How many keys the request under way has changed so far. */
+    private void commitPartIfFull() {
+        if (requestBytes <= partBytes) {
+            return;
+        }
+        if (!isLarge) {
+            isLarge = true;
+            events = new ArrayList<>();
+            places.clear();
+            UnfinishedRevision.mark(txn);
+        }
+        requestAddedBytes += rows.takeAddedBytes();
+        requestBytes = 0;
+        batchBytes = 0;
+        long committedIndex = store.backend().appliedIndex();
+        long index = Math.max(appliedIndex, committedIndex);
+        List<RevisionEvents> earlier = store.commitPart(this, index);
+        txn = store.backend().begin();
+        counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
+        rows = new KeyRows(txn, counts);
+        if (index > committedIndex || !earlier.isEmpty()) {
+            listener.committed(earlier, index);
+        }
+    }
+
+    /** Returns how many keys the current request has changed so far. */
     public int changes() {
-        return events.size();
+        return changes;
     }
 
     /**
-     * Gives up the history up to a revision; what it frees is removed later, step by step.
+     * Compacts the history up to a revision. The compactor removes the old versions later.
      *
-     * @throws RequestException when the revision was compacted already or lies in the future
+     * @throws RequestException if the revision is already compacted or is in the future
      */
     public void compact(long upTo) {
         Store.checkCompaction(this, upTo);
@@ -146,40 +289,94 @@ public final class StoreTxn extends StoreView {
         compacted = upTo;
     }
 
-    /** Notes the term of the entries that the batch applies. */
+    /** Records the term of the last applied entry. */
     public void term(long term) {
         StoreMeta.TERM.write(txn, term);
     }
 
-    /** Ends a request: its changes, if any, become one revision. */
+    /** Ends a request. Its changes, if there are any, become one revision. */
     public void endRequest() {
-        if (!events.isEmpty()) {
-            current++;
-            revisions.add(new RevisionEvents(current, events));
-            events = new ArrayList<>();
-            places.clear();
+        if (changes == 0) {
+            return;
         }
+        current++;
+        if (isLarge) {
+            UnfinishedRevision.unmark(txn);
+        }
+        revisions.add(isLarge ? RevisionEvents.large(current) : new RevisionEvents(current, events));
+        addedBytes += requestAddedBytes + rows.takeAddedBytes();
+        // Readers take a slower path until the last part is committed, so a large request fills the batch.
+        batchBytes += isLarge ? partBytes + 1L : requestBytes;
+        events = new ArrayList<>();
+        places.clear();
+        changes = 0;
+        isLarge = false;
+        requestAddedBytes = 0;
+        requestBytes = 0;
+    }
+
+    /** Records that the ended requests include all log entries up to an index. */
+    public void applied(long index) {
+        appliedIndex = index;
+    }
+
+    /**
+     * Returns true if the batch should be committed before the next request, to bound its memory.
+     *
+     * @param otherBytes the heap that the caller holds until the commit
+     */
+    public boolean isFull(long otherBytes) {
+        return batchBytes + otherBytes > partBytes;
+    }
+
+    /** Returns a scan that counts as {@linkplain Store#progress progress}, because a request can scan for long. */
+    @Override
+    public KeyScan scan(KeyRange range, long atRevision) {
+        KeyScan scan = super.scan(range, atRevision);
+        return new KeyScan() {
+            @Override
+            public boolean next() {
+                store.progressed();
+                return scan.next();
+            }
+
+            @Override
+            public ByteBuffer record() {
+                return scan.record();
+            }
+
+            @Override
+            public void close() {
+                scan.close();
+            }
+        };
     }
 
     @Override
     public long count(KeyRange range, long atRevision) {
+        store.progressed();
         counts.flush();
         return super.count(range, atRevision);
     }
 
-    /** Ends the batch: what was kept back until now is written. */
-    void finish() {
+    /** Returns the revision of the ended requests. */
+    long endedRevision() {
+        return current;
+    }
+
+    /** Prepares a commit: writes the deferred rows, and hands over the revisions of the ended requests. */
+    List<RevisionEvents> finish() {
         counts.flush();
         counts.close();
+        List<RevisionEvents> ended = revisions;
+        revisions = new ArrayList<>();
+        return ended;
     }
 
-    /** By how much the batch changes the store's {@linkplain StoreSize size}. */
-    long addedBytes() {
-        return rows.addedBytes();
-    }
-
-    /** The revisions made so far. */
-    public List<RevisionEvents> revisions() {
-        return revisions;
+    /** Returns and resets the change in the store's {@linkplain StoreSize size} from the ended requests. */
+    long takeAddedBytes() {
+        long added = addedBytes;
+        addedBytes = 0;
+        return added;
     }
 }

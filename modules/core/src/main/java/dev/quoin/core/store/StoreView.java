@@ -13,10 +13,19 @@ public class StoreView implements AutoCloseable {
     private final ReadView view;
     private final long revision;
     private final long compacted;
+    private final boolean hasUnfinished;
     private final KvRecord probe = new KvRecord();
 
     /** Over a backend's view whose last revision and compacted revision are known. */
     public StoreView(ReadView view, long revision, long compacted) {
+        this(view, revision, compacted, false);
+    }
+
+    /**
+     * Creates a view that may hold parts of the next revision. It hides them by reading its own revision as a past one.
+     */
+    StoreView(ReadView view, long revision, long compacted, boolean hasUnfinished) {
+        this.hasUnfinished = hasUnfinished;
         this.view = view;
         this.revision = revision;
         this.compacted = compacted;
@@ -27,6 +36,11 @@ public class StoreView implements AutoCloseable {
         return revision;
     }
 
+    /** Returns true if the head table holds exactly the state at a revision, so that reads need no history. */
+    public final boolean isHead(long atRevision) {
+        return !hasUnfinished && atRevision >= revision();
+    }
+
     /** The revision up to which history was given up; reading at it still works. */
     public long compacted() {
         return compacted;
@@ -34,15 +48,15 @@ public class StoreView implements AutoCloseable {
 
     /** The revision up to which what was given up has been removed, -1 when none was. */
     public long compactedDone() {
-        return StoreMeta.COMPACTED_DONE.read(view, -1);
+        return StoreMeta.COMPACTED_DONE.read(backend(), -1);
     }
 
     /** The term of the last applied entry. */
     public long term() {
-        return StoreMeta.TERM.read(view, 0);
+        return StoreMeta.TERM.read(backend(), 0);
     }
 
-    /** The backend's view below. */
+    /** Returns the backend's view. Its tables of keys may hold parts of a later revision; see {@link #isHead}. */
     public ReadView backend() {
         return view;
     }
@@ -68,31 +82,36 @@ public class StoreView implements AutoCloseable {
 
     /** The present version of a key, or null; valid until the next call. */
     public @Nullable ByteBuffer head(byte[] key) {
-        return view.get(Tables.HEAD, key);
+        return hasUnfinished ? at(key, revision) : backend().get(Tables.HEAD, key);
+    }
+
+    /** Returns the row of a key in the head table, even if an unfinished revision wrote it. */
+    private @Nullable ByteBuffer headRow(byte[] key) {
+        return hasUnfinished ? view.get(Tables.HEAD, key) : head(key);
     }
 
     /** The version of a key in force at a revision, or null; valid until the next call. */
     public @Nullable ByteBuffer at(byte[] key, long atRevision) {
-        ByteBuffer head = head(key);
-        if (head != null && (atRevision >= revision() || probe.read(head).modRevision() <= atRevision)) {
+        ByteBuffer head = headRow(key);
+        if (isHead(atRevision) || (head != null && probe.read(head).modRevision() <= atRevision)) {
             return head;
         }
-        return atRevision >= revision() ? null : past(key, atRevision);
+        return past(key, atRevision);
     }
 
     /**
      * Returns the version that a revision made of a key. Its row is known, so this needs no cursor as {@link #at} does.
      */
     public @Nullable ByteBuffer madeAt(byte[] key, long modRevision) {
-        ByteBuffer head = head(key);
+        ByteBuffer head = headRow(key);
         return head != null && probe.read(head).modRevision() == modRevision
                 ? head
-                : view.get(Tables.HISTORY, HistoryKey.of(key, modRevision));
+                : backend().get(Tables.HISTORY, HistoryKey.of(key, modRevision));
     }
 
     private @Nullable ByteBuffer past(byte[] key, long atRevision) {
         byte[] bound = HistoryKey.lowerBound(key);
-        try (Cursor rows = view.cursor(Tables.HISTORY, bound, HistoryKey.of(key, 0))) {
+        try (Cursor rows = backend().cursor(Tables.HISTORY, bound, HistoryKey.of(key, 0))) {
             if (!rows.seek(HistoryKey.of(key, atRevision)) || !rows.value().hasRemaining()) {
                 return null;
             }
@@ -107,19 +126,19 @@ public class StoreView implements AutoCloseable {
 
     /** Goes over the keys of a range at a checked revision. */
     public KeyScan scan(KeyRange range, long atRevision) {
-        return scan(view::cursor, range, atRevision);
+        return scan(backend()::cursor, range, atRevision);
     }
 
     /** The same for going once over much, without making the backend keep it in memory. */
     public KeyScan sweep(KeyRange range, long atRevision) {
-        return scan(view::sweep, range, atRevision);
+        return scan(backend()::sweep, range, atRevision);
     }
 
     private KeyScan scan(Cursors cursors, KeyRange range, long atRevision) {
         if (range.isEmpty()) {
             return EmptyScan.INSTANCE;
         }
-        return atRevision >= revision()
+        return isHead(atRevision)
                 ? new HeadScan(cursors.open(Tables.HEAD, range.from(), range.to()))
                 : new PastScan(cursors, range, atRevision);
     }
@@ -132,7 +151,7 @@ public class StoreView implements AutoCloseable {
 
     @Override
     public void close() {
-        view.close();
+        backend().close();
     }
 
     private enum EmptyScan implements KeyScan {

@@ -15,8 +15,11 @@ import dev.quoin.api.host.Knobs;
  *     range reads the files again
  * @param compactionRest while others write, the compactor rests so many times as long as it worked. Writes wait less; a
  *     compaction takes longer
+ * @param partBytes the heap size of uncommitted writes at which the store commits, even in the middle of a batch or a
+ *     request. This is a memory bound and cannot be switched off: at zero, each change is committed separately
  */
-public record Tuning(int knownBlocks, int loopKeys, boolean shareViews, int sweepBytes, int compactionRest) {
+public record Tuning(
+        int knownBlocks, int loopKeys, boolean shareViews, int sweepBytes, int compactionRest, int partBytes) {
     /** The values for tools, which have no host. */
     public static final Tuning USUAL = of((name, usual) -> usual);
 
@@ -27,6 +30,7 @@ public record Tuning(int knownBlocks, int loopKeys, boolean shareViews, int swee
                 knobs.number("core.loop-keys", 256),
                 knobs.isOn("core.share-views"),
                 knobs.number("core.sweep-bytes", 16 << 20),
-                knobs.number("core.compaction-rest", 6));
+                knobs.number("core.compaction-rest", 6),
+                knobs.number("core.part-bytes", 4 << 20));
     }
 }

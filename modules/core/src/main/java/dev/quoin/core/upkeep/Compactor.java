@@ -28,7 +28,7 @@ public final class Compactor implements AutoCloseable {
     private final Meters.Gauge last;
     private final Store store;
     private final int restFactor;
-    private volatile Compaction compaction;
+    private final Compaction compaction;
     private final Agent agent;
     private final List<Waiting> waiting = new ArrayList<>();
     private long begun = -1;
@@ -80,8 +80,8 @@ public final class Compactor implements AutoCloseable {
     /** The store was replaced by another; any thread. */
     public void storeReplaced() {
         agent.offer(() -> {
-            compaction = new Compaction(store, ROWS_A_STEP, clock);
             step();
+            tell();
             findSize();
         });
     }

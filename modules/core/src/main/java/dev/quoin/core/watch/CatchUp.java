@@ -23,6 +23,7 @@ final class CatchUp {
     private final Outlet outlet;
     private final WatchLimits limits;
     private final LogReader log;
+    private final LargeRevisionSender large;
     private final Agent logAgent;
     private final Runnable wake;
     private final Selections selections = new Selections();
@@ -41,6 +42,7 @@ final class CatchUp {
             Outlet outlet,
             WatchLimits limits,
             LogReader log,
+            LargeRevisionSender large,
             Agent logAgent,
             Runnable wake) {
         this.ring = ring;
@@ -48,6 +50,7 @@ final class CatchUp {
         this.outlet = outlet;
         this.limits = limits;
         this.log = log;
+        this.large = large;
         this.logAgent = logAgent;
         this.wake = wake;
     }
@@ -79,10 +82,11 @@ final class CatchUp {
         takePage();
         batchFromLog();
         batchFromRing();
+        large.turn(this::settle);
     }
 
     boolean hasWork() {
-        return !near.isEmpty() || (reading == null && !far.isEmpty()) || page != null;
+        return !near.isEmpty() || (reading == null && !far.isEmpty()) || page != null || large.hasWork();
     }
 
     private void takePage() {
@@ -124,7 +128,7 @@ final class CatchUp {
             stretch.add(next);
             bytes += next.footprint();
         }
-        finish(batch, new LogReader.Page(stretch, revision - 1, -1, null));
+        finish(batch, new LogReader.Page(stretch, revision - 1, false, -1, null));
         stretch.clear();
     }
 
@@ -187,7 +191,9 @@ final class CatchUp {
         String failure = read.failure();
         Selection selection = member.peers.selection;
         Delivery delivery = selection == null ? null : selection.of(member);
-        if (failure != null) {
+        if (member.stream().isReserved) {
+            park(member);
+        } else if (failure != null) {
             outlet.end(member, failure);
         } else if (member.next < read.compacted()) {
             outlet.endCompacted(member, read.compacted());
@@ -197,7 +203,12 @@ final class CatchUp {
             if (delivery != null) {
                 outlet.send(member, delivery, read.through());
             }
-            settle(member, read.through());
+            long after = read.through() + 1;
+            if (read.largeFollows() && member.state != Watcher.State.CLOSED && member.next <= after) {
+                large.add(member, after);
+            } else {
+                settle(member, read.through());
+            }
         }
     }
 

@@ -35,6 +35,10 @@ final class EventResponses {
         return sent;
     }
 
+    void count(long events) {
+        sent += events;
+    }
+
     /**
      * Sends a watch what it wants.
      *

@@ -47,6 +47,11 @@ final class Live {
         if (source.revision() <= ring.last() || watchers.count() == 0) {
             return;
         }
+        if (source.isLarge()) {
+            deliver();
+            leap(source.revision());
+            return;
+        }
         if (source.revision() > ring.last() + 1) {
             deliver();
             leap(source.revision() - 1);

@@ -28,12 +28,14 @@ final class LogReader {
      *
      * @param revisions those with events that are wanted
      * @param through all revisions up to here were looked at
+     * @param largeFollows true if the revision after {@code through} is too large for memory
      * @param compacted nothing before this revision can be read any more
      * @param failure why nothing could be read, or null
      */
     record Page(
             List<SharedRevision> revisions,
             long through,
+            boolean largeFollows,
             long compacted,
             @Nullable String failure) {}
 
@@ -44,21 +46,25 @@ final class LogReader {
         } catch (RuntimeException e) {
             // A damaged place in the past concerns those who want to see it, not the server.
             LOG.error("cannot read past revisions for watches, from revision {}", from, e);
-            return new Page(List.of(), from - 1, -1, "etcdserver: cannot read past revisions: " + e.getMessage());
+            return new Page(
+                    List.of(), from - 1, false, -1, "etcdserver: cannot read past revisions: " + e.getMessage());
         }
     }
 
     private Page readPage(long from, Interest interest, boolean previous) {
         StoreView view = store.openView();
         long compacted = view.compacted();
-        try (RevisionReader reader = new RevisionReader(view, Math.max(from, compacted))) {
+        try (RevisionReader reader = new RevisionReader(view, Math.max(from, compacted), limits.largeRevisionBytes())) {
             List<SharedRevision> revisions = new ArrayList<>();
             long through = from - 1;
             long bytes = 0;
             for (int seen = 0; seen < limits.catchUpRevisions() && bytes < limits.catchUpBytes(); seen++) {
                 RevisionEvents next = reader.next(interest::includes, previous);
                 if (next == null) {
-                    return new Page(revisions, reader.viewRevision(), compacted, null);
+                    return new Page(revisions, reader.viewRevision(), false, compacted, null);
+                }
+                if (next.isLarge()) {
+                    return new Page(revisions, next.revision() - 1, true, compacted, null);
                 }
                 through = next.revision();
                 if (!next.events().isEmpty()) {
@@ -67,7 +73,7 @@ final class LogReader {
                     bytes += revision.footprint();
                 }
             }
-            return new Page(revisions, through, compacted, null);
+            return new Page(revisions, through, false, compacted, null);
         }
     }
 

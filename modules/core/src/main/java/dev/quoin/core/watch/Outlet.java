@@ -22,8 +22,19 @@ final class Outlet {
             watcher.progressDue = false;
             watcher.next = through + 1;
         } else {
-            end(watcher, "etcdserver: the events of a revision are too large for a response without fragments");
+            endTooLarge(watcher);
         }
+    }
+
+    /** Counts events that were sent to a watch by other means. */
+    void sent(Watcher watcher, long count) {
+        watcher.progressDue &= count == 0;
+        events.count(count);
+    }
+
+    /** Ends a watch whose next response cannot be sent as one message. */
+    void endTooLarge(Watcher watcher) {
+        end(watcher, "etcdserver: the events of a revision are too large for a response without fragments");
     }
 
     /** Ends a watch that was overtaken by a compaction. */

@@ -71,7 +71,7 @@ final class Selection {
         int count = 0;
         for (int i = from; i < size; i++) {
             SharedRevision revision = Objects.requireNonNull(revisions[i]);
-            if (options.wants(revision.events().get(events[i]))) {
+            if (options.wants(revision.events().get(events[i]).deletion())) {
                 wanted[count] = revision;
                 places[count++] = events[i];
             }

@@ -82,10 +82,24 @@ final class SharedRevision {
         return forms;
     }
 
-    private static byte[] encode(Event event, byte @Nullable [] previous) {
-        int size = (event.deletion() ? TYPE_SIZE : 0)
+    /**
+     * Returns the length of what {@link #encode} would return.
+     *
+     * @param previousLength the length of the previous version, or -1 for none
+     */
+    static int encodedSize(Event event, int previousLength) {
+        return Wire.lengthFieldSize(EVENTS, contentSize(event, previousLength));
+    }
+
+    private static int contentSize(Event event, int previousLength) {
+        return (event.deletion() ? TYPE_SIZE : 0)
                 + Wire.lengthFieldSize(KV, event.record().length)
-                + (previous == null ? 0 : Wire.lengthFieldSize(PREV_KV, previous.length));
+                + (previousLength < 0 ? 0 : Wire.lengthFieldSize(PREV_KV, previousLength));
+    }
+
+    /** Encodes an event as a field of a response. */
+    static byte[] encode(Event event, byte @Nullable [] previous) {
+        int size = contentSize(event, previous == null ? -1 : previous.length);
         WireBuffer out = new WireBuffer(Wire.lengthFieldSize(EVENTS, size));
         out.begin(EVENTS, size).bool(TYPE, event.deletion()).message(KV, event.record());
         if (previous != null) {

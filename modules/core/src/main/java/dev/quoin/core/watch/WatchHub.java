@@ -38,6 +38,7 @@ public final class WatchHub implements AutoCloseable {
     private final Watchers watchers;
     private final Requests requests;
     private final Live live;
+    private final LargeRevisionSender large;
     private final CatchUp catchUp;
     private final Progress progress;
     private final EventResponses events;
@@ -70,7 +71,8 @@ public final class WatchHub implements AutoCloseable {
         progress =
                 new Progress(agent, store, ring, responses, limits.progressInterval(), host.random("watch-progress"));
         LogReader log = new LogReader(store, limits);
-        catchUp = new CatchUp(ring, watchers, outlet, limits, log, logAgent, this::wake);
+        large = new LargeRevisionSender(store, watchers, outlet, responses, limits, logAgent, this::wake);
+        catchUp = new CatchUp(ring, watchers, outlet, limits, log, large, logAgent, this::wake);
         live = new Live(store, feed, ring, watchers, outlet, catchUp);
         requests = new Requests(store, ring, limits, watchers, catchUp, outlet, responses, progress, rules);
     }
@@ -191,12 +193,13 @@ public final class WatchHub implements AutoCloseable {
             stream.call().close(StatusCode.INTERNAL, failure);
         } else {
             WatchRequest request;
-            while ((request = stream.nextRequest()) != null) {
+            while (!stream.isReserved && (request = stream.nextRequest()) != null) {
                 requests.serve(stream, request);
             }
             if (stream.canSend()) {
                 catchUp.unpark(stream);
             }
+            large.resume(stream);
             stream.grant();
         }
     }
@@ -208,6 +211,7 @@ public final class WatchHub implements AutoCloseable {
 
     private void end(WatchStream stream) {
         stream.ended = true;
+        large.resume(stream);
         List.copyOf(stream.watchers.values()).forEach(watchers::remove);
         if (stream.progressTimer != null) {
             stream.progressTimer.cancel();

@@ -38,6 +38,9 @@ public record WatchLimits(
     /** What etcd adds to the largest request before it splits a response. */
     private static final int FRAGMENT_OVERHEAD = 512 << 10;
 
+    /** The limit of a gRPC message, less some space for framing. */
+    private static final int MAX_MESSAGE_BYTES = Integer.MAX_VALUE - 1024;
+
     private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
 
     /** Checks and completes. */
@@ -76,7 +79,7 @@ public record WatchLimits(
                 4_000_000,
                 Math.addExact(maxRequestBytes, FRAGMENT_OVERHEAD),
                 responseBytes,
-                1 << 30,
+                MAX_MESSAGE_BYTES,
                 8192,
                 heapBytes / 3,
                 1000,
@@ -103,6 +106,16 @@ public record WatchLimits(
                 catchUpWatches,
                 feedBatches,
                 feedBytes);
+    }
+
+    /** Returns the size above which a revision from the store is read page by page, separately for each watch. */
+    long largeRevisionBytes() {
+        return feedBytes / 8;
+    }
+
+    /** Returns the heap for all large responses that are collected because their transport cannot stream them. */
+    long collectedBytes() {
+        return feedBytes;
     }
 
     private static void positive(long value, String name) {

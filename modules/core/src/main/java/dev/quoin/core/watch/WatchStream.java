@@ -36,6 +36,8 @@ final class WatchStream implements CallListener {
     final ArrayDeque<Watcher> parked = new ArrayDeque<>();
 
     boolean ended;
+    /** True while a large revision is being sent. No other response may be sent meanwhile. */
+    boolean isReserved;
     /** How many watches are not live. */
     int behind;
     /** No live watch has a higher {@link Watcher#horizon} than this. */
@@ -105,6 +107,12 @@ final class WatchStream implements CallListener {
         return gone;
     }
 
+    /** Makes the hub end the stream with an error. */
+    void fail(String reason) {
+        failure = reason;
+        signal();
+    }
+
     /** Why the stream cannot go on, or null. */
     @Nullable
     String failure() {
@@ -112,7 +120,7 @@ final class WatchStream implements CallListener {
     }
 
     boolean canSend() {
-        return !ended && !gone && call.isReady();
+        return !ended && !gone && !isReserved && call.isReady();
     }
 
     /** The next request, or null. */

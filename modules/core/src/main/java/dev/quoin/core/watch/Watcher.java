@@ -1,6 +1,5 @@
 package dev.quoin.core.watch;
 
-import dev.quoin.core.store.Event;
 import dev.quoin.core.store.KeyRange;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +15,8 @@ final class Watcher {
         PARKED,
         /** Is behind, and its past is being read. */
         CATCHING_UP,
+        /** Is behind, and is being sent a revision that is too large for memory. */
+        AT_LARGE_REVISION,
         /** Has ended. */
         CLOSED
     }
@@ -43,8 +44,8 @@ final class Watcher {
     CatchUpBatch batch;
     /** What a client chooses when it creates a watch. */
     record Options(boolean noPut, boolean noDelete, boolean previous, boolean progress, boolean fragment) {
-        boolean wants(Event event) {
-            return event.deletion() ? !noDelete : !noPut;
+        boolean wants(boolean deletion) {
+            return deletion ? !noDelete : !noPut;
         }
 
         /** Whether other options lead to the same events in the same form. */

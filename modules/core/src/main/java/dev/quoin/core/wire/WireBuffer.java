@@ -31,6 +31,11 @@ public final class WireBuffer {
         return size == bytes.length ? bytes : toByteArray();
     }
 
+    /** Returns the content without a copy. Nothing may be written afterwards. */
+    public ByteBuffer wrap() {
+        return ByteBuffer.wrap(bytes, 0, size);
+    }
+
     /** A copy of what is written. */
     public byte[] toByteArray() {
         return Arrays.copyOf(bytes, size);

@@ -106,7 +106,7 @@ class EtcdSnapshotTest {
     }
 
     private IncomingSnapshot sink(Store from) {
-        return new IncomingSnapshot(meta(from), member, () -> {}, () -> {});
+        return new IncomingSnapshot(meta(from), member, Runnable::run, () -> {});
     }
 
     private static byte[] bytes(Store store) throws IOException {

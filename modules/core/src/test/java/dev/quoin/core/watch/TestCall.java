@@ -31,6 +31,8 @@ final class TestCall extends MemoryCall {
     private StatusCode status;
     private String statusText;
     private boolean cancelled;
+    private boolean takesLargeMessages = true;
+    private ByteBuffer largeMessage;
 
     TestCall() {
         super(EtcdMethods.WATCH.path(), Runnable::run);
@@ -89,6 +91,10 @@ final class TestCall extends MemoryCall {
         }
     }
 
+    synchronized void takeWholeMessagesOnly() {
+        takesLargeMessages = false;
+    }
+
     synchronized void clientCancels() {
         cancelled = true;
         listener.onCancel();
@@ -135,11 +141,23 @@ final class TestCall extends MemoryCall {
     protected synchronized void received(byte[] message) {
         assertThat(status).as("ended before it sends").isNull();
         if (!cancelled) {
-            responses.add(decode(message));
+            if (largeMessage == null) {
+                responses.add(decode(message));
+            } else if (!largeMessage.put(message).hasRemaining()) {
+                responses.add(decode(largeMessage.array()));
+                largeMessage = null;
+            }
             unread += message.length;
             mostUnread = Math.max(mostUnread, unread);
             notifyAll();
         }
+    }
+
+    @Override
+    public synchronized boolean beginLargeMessage(int size) {
+        assertThat(largeMessage).as("an incomplete large message").isNull();
+        largeMessage = takesLargeMessages ? ByteBuffer.allocate(size) : null;
+        return takesLargeMessages;
     }
 
     /** What is written by hand must be what protobuf itself would write. */

@@ -10,6 +10,7 @@ import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.Tables;
+import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.mvcc.Event;
 import dev.quoin.protocol.rpc.WatchCancelRequest;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
@@ -20,6 +21,7 @@ import dev.quoin.testkit.host.SimHost;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -31,7 +33,7 @@ final class WatchFixture {
     static final long TERM = 3;
     static final WatchLimits LIMITS = WatchLimits.forRequestsUpTo(3 << 19);
 
-    final Store store = openStore();
+    final Store store;
     final WatchHub hub;
     private final SimHost host;
     private long index;
@@ -44,7 +46,17 @@ final class WatchFixture {
         this(limits, SimHost.alone(1));
     }
 
+    WatchFixture(WatchLimits limits, int partBytes) {
+        this(limits, SimHost.alone(1), partBytes);
+    }
+
     WatchFixture(WatchLimits limits, SimHost host) {
+        this(limits, host, Tuning.USUAL.partBytes());
+    }
+
+    /** Creates a fixture whose store commits requests in parts of {@code partBytes}. */
+    WatchFixture(WatchLimits limits, SimHost host, int partBytes) {
+        this.store = openStore(partBytes);
         this.host = host;
         this.hub = newHub(store, host, limits);
     }
@@ -56,9 +68,15 @@ final class WatchFixture {
     }
 
     static Store openStore() {
+        return openStore(Tuning.USUAL.partBytes());
+    }
+
+    private static Store openStore(int partBytes) {
         MemoryBackendProvider provider = new MemoryBackendProvider();
-        return Store.open(provider.open(
-                provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL)));
+        return Store.open(
+                provider.open(
+                        provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL)),
+                Tuning.of((name, usual) -> name.equals("core.part-bytes") ? partBytes : usual));
     }
 
     Simulation simulation() {
@@ -72,10 +90,12 @@ final class WatchFixture {
 
     /** Commits a batch without telling the hub. */
     List<RevisionEvents> commit(Consumer<StoreTxn> requests) {
-        StoreTxn txn = store.begin();
+        List<RevisionEvents> revisions = new ArrayList<>();
+        StoreTxn txn = store.begin((earlier, _) -> revisions.addAll(earlier));
         requests.accept(txn);
         txn.endRequest();
-        return store.commit(txn, ++index);
+        revisions.addAll(store.commit(txn, ++index));
+        return revisions;
     }
 
     /** One batch of requests; those that end themselves make revisions of their own. */

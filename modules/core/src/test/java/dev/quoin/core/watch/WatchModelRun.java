@@ -49,7 +49,7 @@ final class WatchModelRun {
     WatchModelRun(long seed) {
         random = new Random(seed);
         SimHost host = SimHost.alone(seed);
-        fixture = new WatchFixture(limits(), host);
+        fixture = new WatchFixture(limits(), host, random.nextBoolean() ? Integer.MAX_VALUE : random.nextInt(3000));
         compaction = new Compaction(fixture.store, 1 + random.nextInt(10), host.clock());
     }
 

@@ -1,10 +1,10 @@
 package dev.quoin.core.auth.rules;
 
-import java.util.List;
+import java.util.function.Consumer;
 
 /** Looks up which keys hang on a lease. */
 @FunctionalInterface
 public interface KeysOfLease {
-    /** The keys; none for a lease that does not exist. */
-    List<byte[]> of(long lease);
+    /** Visits the keys of a lease; none if the lease does not exist. */
+    void forEach(long lease, Consumer<byte[]> visitor);
 }

@@ -32,7 +32,7 @@ public final class RequestRules {
     /** Hanging a key on a lease, renewing it, or revoking it: writing every key that hangs on it. */
     public static void lease(Access access, long lease, KeysOfLease keysOfLease) {
         if (lease != 0 && !access.isAdmin()) {
-            keysOfLease.of(lease).forEach(access::requireWrite);
+            keysOfLease.forEach(lease, access::requireWrite);
         }
     }
 
@@ -40,7 +40,7 @@ public final class RequestRules {
     public static void keysOfLease(Access access, long lease, KeysOfLease keysOfLease) {
         if (!access.isAdmin()) {
             access.requireUser();
-            keysOfLease.of(lease).forEach(access::requireRead);
+            keysOfLease.forEach(lease, access::requireRead);
         }
     }
 

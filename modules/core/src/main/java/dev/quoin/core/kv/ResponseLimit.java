@@ -1,0 +1,70 @@
+package dev.quoin.core.kv;
+
+import dev.quoin.core.answer.HeapBudget;
+import dev.quoin.core.answer.RequestException;
+
+/**
+ * Bounds the stored records that the response to one deletion or transaction holds on the heap.
+ *
+ * <p>Every member must apply a committed request in the same way, however much memory it has. So exceeding the limit
+ * does not stop a request. Its response only omits further records, and the caller sends an error in its place. Used by
+ * one thread.
+ */
+public final class ResponseLimit implements AutoCloseable {
+    /** Half of the heap that the buffer around a record takes, because {@link #reserve} doubles it. */
+    private static final int RECORD_OVERHEAD = 48;
+
+    private final HeapBudget heap;
+    private final HeapBudget.Share share;
+    private boolean omitsRecords;
+
+    /**
+     * Creates the limit for one request.
+     *
+     * @param isAwaited false if no client waits for the response on this member, so that it needs no records
+     */
+    public ResponseLimit(HeapBudget heap, boolean isAwaited) {
+        this.heap = heap;
+        this.share = heap.share();
+        this.omitsRecords = !isAwaited;
+    }
+
+    /** Returns true if the response may lack records, and must not be sent. */
+    public boolean omitsRecords() {
+        return omitsRecords;
+    }
+
+    /** Reserves memory for a record, and returns false if the record must be omitted. */
+    boolean admit(byte[] record) {
+        if (!omitsRecords) {
+            try {
+                reserve(record.length + RECORD_OVERHEAD);
+            } catch (RequestException e) {
+                exceeded();
+            }
+        }
+        return !omitsRecords;
+    }
+
+    /**
+     * Reserves memory for a part of the response, and for its copy in the finished response.
+     *
+     * @throws RequestException if the limit is exceeded
+     */
+    void reserve(int bytes) {
+        share.take(2L * bytes);
+    }
+
+    void exceeded() {
+        omitsRecords = true;
+    }
+
+    HeapBudget heap() {
+        return heap;
+    }
+
+    @Override
+    public void close() {
+        share.close();
+    }
+}

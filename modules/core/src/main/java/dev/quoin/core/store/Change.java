@@ -1,0 +1,61 @@
+package dev.quoin.core.store;
+
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One change in the revision log. A row holds two changes if its revision put a key and then deleted it.
+ *
+ * @param row the row
+ * @param overtaken the put if this is the first of two changes in the row, otherwise null
+ */
+public record Change(LogRow row, LogRow.@Nullable Overtaken overtaken) {
+    /** Returns the position of the change within its revision. */
+    public int sub() {
+        return overtaken == null ? row.sub() : overtaken.sub();
+    }
+
+    /** Returns true if the change deleted the key. */
+    public boolean isDeletion() {
+        return overtaken == null && row.deletion();
+    }
+
+    /**
+     * Reads the event for watchers.
+     *
+     * @param withPrevious whether to read the version from before the revision
+     */
+    public Event event(StoreView view, boolean withPrevious) {
+        return new Event(isDeletion(), row.key(), record(view), withPrevious ? previous(view) : null);
+    }
+
+    /** Returns the length of the version from before the revision, or -1 if the key had none. */
+    public int previousLength(StoreView view) {
+        if (row.previous() != 0 && row.previousBytes() >= 0) {
+            return row.previousBytes();
+        }
+        byte[] previous = previous(view);
+        return previous == null ? -1 : previous.length;
+    }
+
+    private byte[] record(StoreView view) {
+        if (overtaken != null) {
+            return overtaken.record();
+        }
+        if (row.deletion()) {
+            return KvRecord.encodeTombstone(row.key(), row.revision());
+        }
+        ByteBuffer found = view.madeAt(row.key(), row.revision());
+        if (found == null) {
+            throw new IllegalStateException(
+                    "the log names revision " + row.revision() + " of a key that has no such version");
+        }
+        return Keys.copy(found);
+    }
+
+    private byte @Nullable [] previous(StoreView view) {
+        return row.previous() == 0
+                ? null
+                : view.backend().getArray(Tables.HISTORY, HistoryKey.of(row.key(), row.previous()));
+    }
+}

@@ -1,0 +1,152 @@
+package dev.quoin.core.store;
+
+import dev.quoin.api.storage.Cursor;
+import dev.quoin.api.storage.StorageException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Iterates over the changes of one revision in the order in which they were made, with bounded memory.
+ *
+ * <p>The revision log sorts the rows of a revision by key. Each operation of a request changes its keys in ascending
+ * order, so the rows form runs with consecutive positions, and the number of runs is proportional to the number of
+ * operations and not of keys. A first pass finds the runs, and iteration reads them again in order. The first rows are
+ * kept in memory, so that a small revision is read only once.
+ *
+ * <p>Used by one thread at a time. After {@link #close}, iteration can continue on another view.
+ */
+public final class RevisionChanges implements AutoCloseable {
+    private static final int BUFFER_BYTES = 16 << 10;
+    private static final int ROW_OVERHEAD = 100;
+    private static final Comparator<Run> BY_POSITION = Comparator.comparingInt(run -> run.sub);
+
+    private final List<Run> runs = new ArrayList<>();
+    private long revision;
+
+    /** The position: the index of a run, how many of its rows were returned, and the key of the last one. */
+    private int current;
+
+    private int returned;
+    private byte[] lastKey = Keys.EMPTY;
+
+    /** Positioned on the row that was returned last, if {@link #isPositioned}. */
+    private @Nullable Cursor cursor;
+
+    private boolean isPositioned;
+
+    /** Adjacent rows with consecutive positions. */
+    private static final class Run {
+        final int sub;
+        final boolean overtaken;
+        /** The only row of the run, or null if the rows must be read again. */
+        final @Nullable LogRow buffered;
+
+        final byte[] firstKey;
+        int length = 1;
+
+        Run(int sub, boolean overtaken, LogRow row, boolean buffer) {
+            this.sub = sub;
+            this.overtaken = overtaken;
+            this.buffered = buffer ? row : null;
+            this.firstKey = row.key();
+        }
+    }
+
+    /** Prepares to iterate over the changes that a revision made within a key range. */
+    public static RevisionChanges of(StoreView view, long revision, KeyRange range) {
+        RevisionChanges changes = new RevisionChanges();
+        byte[] to = range.to();
+        try (Cursor rows = view.backend()
+                .sweep(
+                        Tables.LOG,
+                        LogRow.key(revision, range.from()),
+                        to == null ? LogRow.lowerBound(revision + 1) : LogRow.key(revision, to))) {
+            if (rows.first()) {
+                changes.load(rows);
+            }
+        }
+        return changes;
+    }
+
+    /**
+     * Prepares to iterate over the revision whose first row is under a cursor, and moves the cursor past it.
+     *
+     * @return true if the cursor is on a row of a later revision
+     */
+    public boolean load(Cursor rows) {
+        runs.clear();
+        rewind();
+        revision = LogRow.revision(rows.key());
+        Run last = null;
+        long bytes = 0;
+        boolean on;
+        do {
+            LogRow row = LogRow.read(rows.key(), rows.value());
+            bytes += ROW_OVERHEAD + rows.key().remaining() + rows.value().remaining();
+            boolean buffer = bytes <= BUFFER_BYTES;
+            LogRow.Overtaken overtaken = row.overtaken();
+            if (overtaken != null) {
+                runs.add(new Run(overtaken.sub(), true, row, buffer));
+            }
+            if (last != null && last.buffered == null && last.sub + last.length == row.sub()) {
+                last.length++;
+            } else {
+                last = new Run(row.sub(), false, row, buffer);
+                runs.add(last);
+            }
+            on = rows.next();
+        } while (on && LogRow.revision(rows.key()) == revision);
+        runs.sort(BY_POSITION);
+        return on;
+    }
+
+    /** Restarts the iteration at the first change. */
+    public void rewind() {
+        current = 0;
+        returned = 0;
+        isPositioned = false;
+    }
+
+    /** Returns the next change, or null after the last one. The view must be the same until {@link #close}. */
+    public @Nullable Change next(StoreView view) {
+        if (current == runs.size()) {
+            return null;
+        }
+        Run run = runs.get(current);
+        LogRow row = run.buffered == null ? read(view, run) : run.buffered;
+        lastKey = row.key();
+        if (++returned == run.length) {
+            current++;
+            returned = 0;
+            isPositioned = false;
+        }
+        return new Change(row, run.overtaken ? row.overtaken() : null);
+    }
+
+    private LogRow read(StoreView view, Run run) {
+        if (cursor == null) {
+            cursor = view.backend().sweep(Tables.LOG, null, null);
+        }
+        boolean on = isPositioned
+                ? cursor.next()
+                : cursor.seek(LogRow.key(revision, returned == 0 ? run.firstKey : Keys.after(lastKey)));
+        LogRow row = on ? LogRow.read(cursor.key(), cursor.value()) : null;
+        if (row == null || row.revision() != revision) {
+            throw new StorageException(StorageException.Kind.CORRUPT, "table log lacks a row of revision " + revision);
+        }
+        isPositioned = true;
+        return row;
+    }
+
+    /** Releases the cursor on the current view, and keeps the position. */
+    @Override
+    public void close() {
+        isPositioned = false;
+        if (cursor != null) {
+            cursor.close();
+            cursor = null;
+        }
+    }
+}

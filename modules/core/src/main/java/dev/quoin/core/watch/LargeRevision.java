@@ -1,0 +1,156 @@
+package dev.quoin.core.watch;
+
+import dev.quoin.core.store.Change;
+import dev.quoin.core.store.Event;
+import dev.quoin.core.store.RevisionChanges;
+import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreView;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The events that one watch wants of a revision that is too large for memory, read from the store page by page.
+ *
+ * <p>The {@code watch-log} thread runs {@link #readPage}, and the hub calls the other methods between two reads. No
+ * view stays open between pages, because a slow client would pin the backend's memory and disk space.
+ */
+final class LargeRevision {
+    private static final Logger LOG = LoggerFactory.getLogger(LargeRevision.class);
+
+    private final Watcher watcher;
+    private final long revision;
+    private final int pageBytes;
+
+    private @Nullable RevisionChanges changes;
+    private boolean withPrevious;
+    private long size;
+    private long events;
+    private long unread;
+
+    /** An encoded event that did not fit in the last page. */
+    private byte @Nullable [] carried;
+
+    private List<ByteBuffer> pages = new ArrayList<>();
+    private long compacted = -1;
+    private @Nullable String failure;
+
+    /** Creates a reader whose pages hold at most {@code pageBytes}, or else a single event. */
+    LargeRevision(Watcher watcher, long revision, int pageBytes) {
+        this.watcher = watcher;
+        this.revision = revision;
+        this.pageBytes = pageBytes;
+    }
+
+    /** Reads the next page. The first call also measures all events. */
+    void readPage(Store store) {
+        try (StoreView view = store.openView()) {
+            // The compacted revision can be watched, but the versions that it replaced are gone.
+            if (view.compacted() > revision || (withPrevious && view.compacted() == revision)) {
+                compacted = view.compacted();
+                return;
+            }
+            boolean isFirst = changes == null;
+            try (RevisionChanges open =
+                    changes == null ? RevisionChanges.of(view, revision, watcher.range()) : changes) {
+                changes = open;
+                if (isFirst) {
+                    withPrevious = watcher.options().previous() && view.compacted() < revision;
+                    measure(view, open);
+                }
+                fill(view, open);
+            }
+        } catch (RuntimeException e) {
+            LOG.error("cannot read revision {} for a watch", revision, e);
+            failure = "etcdserver: cannot read past revisions: " + e.getMessage();
+        }
+    }
+
+    private void measure(StoreView view, RevisionChanges all) {
+        for (Change change = nextWanted(view, all); change != null; change = nextWanted(view, all)) {
+            Event event = change.event(view, false);
+            size += SharedRevision.encodedSize(event, withPrevious ? change.previousLength(view) : -1);
+            events++;
+        }
+        unread = size;
+        all.rewind();
+    }
+
+    private void fill(StoreView view, RevisionChanges all) {
+        if (unread == 0) {
+            return;
+        }
+        byte[] event = carried == null ? nextEncoded(view, all) : carried;
+        ByteBuffer page = ByteBuffer.allocate(Math.max(event.length, (int) Math.min(unread, pageBytes)));
+        while (event != null && event.length <= page.remaining()) {
+            page.put(event);
+            unread -= event.length;
+            event = unread == 0 ? null : nextEncoded(view, all);
+        }
+        carried = event;
+        pages.add(page.flip());
+    }
+
+    /** Returns the next event, which must exist and be as large as it was when it was measured. */
+    private byte[] nextEncoded(StoreView view, RevisionChanges all) {
+        Change change = nextWanted(view, all);
+        Event event = change == null ? null : change.event(view, withPrevious);
+        byte[] encoded = event == null ? null : SharedRevision.encode(event, event.previous());
+        if (encoded == null || encoded.length > unread) {
+            throw new IllegalStateException("the events of revision " + revision + " differ from their stored sizes");
+        }
+        return encoded;
+    }
+
+    private @Nullable Change nextWanted(StoreView view, RevisionChanges all) {
+        Change change = all.next(view);
+        while (change != null && !watcher.options().wants(change.isDeletion())) {
+            change = all.next(view);
+        }
+        return change;
+    }
+
+    Watcher watcher() {
+        return watcher;
+    }
+
+    long revision() {
+        return revision;
+    }
+
+    /** Returns the size of all events as fields of a response. Valid after the first page. */
+    long size() {
+        return size;
+    }
+
+    /** Returns the number of events. Valid after the first page. */
+    long events() {
+        return events;
+    }
+
+    /** Returns true if the last page has been read. Valid after the first page. */
+    boolean isRead() {
+        return unread == 0;
+    }
+
+    /** Returns the pages that were read since the last call. */
+    List<ByteBuffer> takePages() {
+        List<ByteBuffer> taken = pages;
+        pages = new ArrayList<>();
+        return taken;
+    }
+
+    /** Returns the compacted revision if a compaction has removed the remaining events, otherwise -1. */
+    long compacted() {
+        return compacted;
+    }
+
+    /** Returns why the store could not be read, or null. */
+    @Nullable
+    String failure() {
+        return failure;
+    }
+}

@@ -1,0 +1,248 @@
+package dev.quoin.core.watch;
+
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.transport.Call;
+import dev.quoin.core.store.Store;
+import dev.quoin.core.wire.WireBuffer;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends revisions that are too large for memory, as fast as each client reads them. Used by the hub.
+ *
+ * <p>Clients see what etcd would send: fragments if the watch asked for them, and otherwise one response. That response
+ * is streamed if the transport can do so. If it cannot, the response is collected in memory up to a limit, and a watch
+ * with a larger one is canceled.
+ *
+ * <p>Invariant: from the first fragment or piece until the last, the stream {@linkplain WatchStream#isReserved is
+ * reserved} and carries nothing else. Another response would corrupt a streamed message, and clients expect fragments
+ * to be adjacent.
+ */
+final class LargeRevisionSender {
+    private final Store store;
+    private final Watchers watchers;
+    private final Outlet outlet;
+    private final Responses responses;
+    private final WatchLimits limits;
+    private final Agent logAgent;
+    private final Runnable wake;
+
+    /** The streams that have large revisions to send, or that hold a collected one. */
+    private final Map<WatchStream, Queue> queues = new HashMap<>();
+
+    /** Streams take turns, one page at a time. */
+    private final Set<Queue> runnable = new LinkedHashSet<>();
+
+    private final Set<Queue> awaitingMemory = new LinkedHashSet<>();
+
+    /** The size of the responses that are being collected, or that their clients have not read yet. */
+    private long collectedBytes;
+
+    private @Nullable Queue reading;
+    private volatile boolean isPageRead;
+
+    /** How the first revision of a queue is being sent. */
+    private enum Mode {
+        UNDECIDED,
+        FRAGMENTS,
+        STREAMED,
+        COLLECTED
+    }
+
+    /** The large revisions of one stream, which are sent one after the other. */
+    private static final class Queue {
+        final WatchStream stream;
+        final ArrayDeque<LargeRevision> revisions = new ArrayDeque<>(1);
+        Mode mode = Mode.UNDECIDED;
+        long collectedBytes;
+
+        Queue(WatchStream stream) {
+            this.stream = stream;
+        }
+    }
+
+    LargeRevisionSender(
+            Store store,
+            Watchers watchers,
+            Outlet outlet,
+            Responses responses,
+            WatchLimits limits,
+            Agent logAgent,
+            Runnable wake) {
+        this.store = store;
+        this.watchers = watchers;
+        this.outlet = outlet;
+        this.responses = responses;
+        this.limits = limits;
+        this.logAgent = logAgent;
+        this.wake = wake;
+    }
+
+    /** Takes a watch that has been sent everything before a large revision. */
+    void add(Watcher watcher, long revision) {
+        watchers.setBehind(watcher, Watcher.State.AT_LARGE_REVISION);
+        watcher.next = revision;
+        int pageBytes = watcher.options().fragment()
+                ? limits.fragmentBytes()
+                        - responses.beforeEvents(watcher.id(), revision, true).size()
+                        - 1
+                : limits.responseBytes();
+        Queue queue = queues.computeIfAbsent(watcher.stream(), Queue::new);
+        queue.revisions.add(new LargeRevision(watcher, revision, pageBytes));
+        runnable.add(queue);
+    }
+
+    /** Called when a stream may have become ready, or has ended. */
+    void resume(WatchStream stream) {
+        Queue queue = queues.isEmpty() ? null : queues.get(stream);
+        if (queue != null) {
+            runnable.add(queue);
+        }
+    }
+
+    boolean hasWork() {
+        return reading == null ? !runnable.isEmpty() : isPageRead;
+    }
+
+    /**
+     * Sends the page that was read, and requests the next one.
+     *
+     * @param sent receives each watch that has been sent its revision
+     */
+    void turn(ObjLongConsumer<Watcher> sent) {
+        Queue read = reading;
+        if (read != null && isPageRead) {
+            isPageRead = false;
+            reading = null;
+            if (!read.stream.ended) {
+                handlePage(read, read.revisions.getFirst(), sent);
+            }
+            runnable.add(read);
+        }
+        while (reading == null && !runnable.isEmpty()) {
+            Iterator<Queue> first = runnable.iterator();
+            Queue queue = first.next();
+            first.remove();
+            advance(queue);
+        }
+    }
+
+    private void advance(Queue queue) {
+        boolean isReady = queue.stream.call().isReady();
+        if (queue.stream.ended || (queue.mode == Mode.UNDECIDED && isReady)) {
+            release(queue);
+        }
+        if (queue.stream.ended || (queue.revisions.isEmpty() && queue.collectedBytes == 0)) {
+            queues.remove(queue.stream);
+            awaitingMemory.remove(queue);
+        } else if (isReady && !queue.revisions.isEmpty() && reserveMemory(queue)) {
+            LargeRevision revision = queue.revisions.getFirst();
+            reading = queue;
+            // The inbox refuses the task only when the hub is closing.
+            logAgent.offer(() -> {
+                revision.readPage(store);
+                isPageRead = true;
+                wake.run();
+            });
+        }
+    }
+
+    /** Returns false if the response must be collected, and other streams hold the memory for that. */
+    private boolean reserveMemory(Queue queue) {
+        if (queue.mode != Mode.COLLECTED || queue.collectedBytes > 0) {
+            return true;
+        }
+        long size = queue.revisions.getFirst().size();
+        if (collectedBytes + size > limits.collectedBytes()) {
+            awaitingMemory.add(queue);
+            return false;
+        }
+        queue.collectedBytes = size;
+        collectedBytes += size;
+        return true;
+    }
+
+    private void release(Queue queue) {
+        if (queue.collectedBytes > 0) {
+            collectedBytes -= queue.collectedBytes;
+            queue.collectedBytes = 0;
+            runnable.addAll(awaitingMemory);
+            awaitingMemory.clear();
+        }
+    }
+
+    private void handlePage(Queue queue, LargeRevision revision, ObjLongConsumer<Watcher> sent) {
+        Watcher watcher = revision.watcher();
+        String failure = revision.failure();
+        if (watcher.state == Watcher.State.CLOSED) {
+            finish(queue);
+        } else if (queue.mode == Mode.STREAMED && (failure != null || revision.compacted() >= 0)) {
+            // No response can follow half a message. The client reconnects, and then learns the reason.
+            queue.revisions.clear();
+            queue.stream.fail(failure == null ? "etcdserver: the revision was compacted while it was sent" : failure);
+        } else if (failure != null) {
+            finish(queue);
+            outlet.end(watcher, failure);
+        } else if (revision.compacted() >= 0) {
+            finish(queue);
+            outlet.endCompacted(watcher, revision.compacted());
+        } else if (revision.events() > 0 && !send(queue, revision)) {
+            finish(queue);
+            outlet.endTooLarge(watcher);
+        } else if (revision.isRead()) {
+            finish(queue);
+            outlet.sent(watcher, revision.events());
+            sent.accept(watcher, revision.revision());
+        }
+    }
+
+    /** Sends the pages that can be sent now. Returns false if the response is too large for this stream. */
+    private boolean send(Queue queue, LargeRevision revision) {
+        Watcher watcher = revision.watcher();
+        Call call = queue.stream.call();
+        boolean isFragment = watcher.options().fragment() && !revision.isRead();
+        WireBuffer header = responses.beforeEvents(watcher.id(), revision.revision(), isFragment);
+        if (queue.mode == Mode.STREAMED) {
+            call.send(revision.takePages());
+        } else if (revision.isRead()) {
+            call.send(withHeader(header, revision.takePages()));
+        } else if (isFragment) {
+            queue.mode = Mode.FRAGMENTS;
+            call.send(withHeader(header, revision.takePages()));
+        } else if (queue.mode == Mode.UNDECIDED) {
+            long size = header.size() + revision.size();
+            if (size <= limits.maxResponseBytes() && call.beginLargeMessage((int) size)) {
+                queue.mode = Mode.STREAMED;
+                call.send(withHeader(header, revision.takePages()));
+            } else {
+                queue.mode = Mode.COLLECTED;
+                return size <= Math.min(limits.maxResponseBytes(), limits.collectedBytes());
+            }
+        }
+        queue.stream.isReserved = queue.mode == Mode.FRAGMENTS || queue.mode == Mode.STREAMED;
+        return true;
+    }
+
+    private static List<ByteBuffer> withHeader(WireBuffer header, List<ByteBuffer> pages) {
+        pages.addFirst(ByteBuffer.wrap(header.toByteArray()));
+        return pages;
+    }
+
+    private static void finish(Queue queue) {
+        queue.revisions.removeFirst();
+        queue.mode = Mode.UNDECIDED;
+        if (queue.stream.isReserved) {
+            queue.stream.isReserved = false;
+            // Requests and other watches of the stream have waited.
+            queue.stream.onReady();
+        }
+    }
+}

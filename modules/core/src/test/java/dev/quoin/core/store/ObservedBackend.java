@@ -1,0 +1,139 @@
+package dev.quoin.core.store;
+
+import dev.quoin.api.storage.Cursor;
+import dev.quoin.api.storage.ReadView;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.api.storage.StorageStats;
+import dev.quoin.api.storage.Table;
+import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** A backend in memory that lets a test act between its transactions, and replace its content. */
+final class ObservedBackend implements StorageBackend {
+    private volatile StorageBackend content;
+    private Runnable beforeBegin = () -> {};
+    private Runnable afterCommit = () -> {};
+    private int commits;
+
+    ObservedBackend() {
+        MemoryBackendProvider provider = new MemoryBackendProvider();
+        content = provider.open(
+                provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL));
+    }
+
+    void beforeBegin(Runnable action) {
+        beforeBegin = action;
+    }
+
+    void afterCommit(Runnable action) {
+        afterCommit = action;
+    }
+
+    int commits() {
+        return commits;
+    }
+
+    void replaceWith(ObservedBackend other) {
+        content = other.content;
+    }
+
+    /** Returns what a crash would leave if the last commit was durable. */
+    ObservedBackend copy() {
+        ObservedBackend copy = new ObservedBackend();
+        try (ReadView view = openView();
+                WriteTxn txn = copy.begin()) {
+            for (Table table : Tables.ALL) {
+                try (Cursor rows = view.cursor(table, null, null)) {
+                    for (boolean on = rows.first(); on; on = rows.next()) {
+                        txn.put(table, Keys.copy(rows.key()), Keys.copy(rows.value()));
+                    }
+                }
+            }
+            txn.commit(appliedIndex());
+        }
+        return copy;
+    }
+
+    @Override
+    public WriteTxn begin() {
+        beforeBegin.run();
+        WriteTxn txn = content.begin();
+        return new WriteTxn() {
+            @Override
+            public void commit(long appliedIndex) {
+                txn.commit(appliedIndex);
+                commits++;
+                afterCommit.run();
+            }
+
+            @Override
+            public void put(Table table, byte[] key, byte[] value) {
+                txn.put(table, key, value);
+            }
+
+            @Override
+            public void delete(Table table, byte[] key) {
+                txn.delete(table, key);
+            }
+
+            @Override
+            public ByteBuffer get(Table table, byte[] key) {
+                return txn.get(table, key);
+            }
+
+            @Override
+            public Cursor cursor(Table table, byte[] from, byte[] to) {
+                return txn.cursor(table, from, to);
+            }
+
+            @Override
+            public void close() {
+                txn.close();
+            }
+        };
+    }
+
+    @Override
+    public ReadView openView() {
+        return content.openView();
+    }
+
+    @Override
+    public long appliedIndex() {
+        return content.appliedIndex();
+    }
+
+    @Override
+    public long durableIndex() {
+        return content.durableIndex();
+    }
+
+    @Override
+    public long sync() {
+        return content.sync();
+    }
+
+    @Override
+    public StorageStats stats() {
+        return content.stats();
+    }
+
+    @Override
+    public void checkpoint(Path target) {
+        content.checkpoint(target);
+    }
+
+    @Override
+    public void reclaim() {
+        content.reclaim();
+    }
+
+    @Override
+    public void close() {
+        content.close();
+    }
+}

@@ -1,0 +1,182 @@
+package dev.quoin.core.watch;
+
+import static dev.quoin.core.watch.WatchFixture.cancelRequest;
+import static dev.quoin.core.watch.WatchFixture.events;
+import static dev.quoin.core.watch.WatchFixture.everything;
+import static dev.quoin.core.watch.WatchFixture.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.store.KeyRange;
+import dev.quoin.protocol.rpc.WatchResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A revision that is too large for memory reaches watchers from the store, as fast as they read. */
+class WatchLargeRevisionTest {
+    private static final int KEYS = 2000;
+    private static final String VALUE = "v".repeat(300);
+    private static final int PAGE_BYTES = 64 << 10;
+
+    /** The deletion makes about 650 KB of events with previous values. */
+    private final WatchFixture fixture = filled(1200 << 10);
+
+    private static WatchFixture filled(long heapBytes) {
+        WatchFixture fixture = new WatchFixture(limits(heapBytes), 10_000);
+        fixture.apply(txn -> IntStream.range(0, KEYS).forEach(i -> WatchFixture.put(txn, name(i), VALUE)));
+        return fixture;
+    }
+
+    private static WatchLimits limits(long heapBytes) {
+        WatchLimits usual = WatchLimits.of(0, heapBytes);
+        return new WatchLimits(
+                usual.progressInterval(),
+                usual.maxStreams(),
+                usual.maxWatchesPerStream(),
+                usual.maxWatches(),
+                PAGE_BYTES,
+                PAGE_BYTES,
+                usual.maxResponseBytes(),
+                usual.ringRevisions(),
+                usual.ringBytes(),
+                usual.catchUpRevisions(),
+                usual.catchUpBytes(),
+                usual.catchUpWatches(),
+                usual.feedBatches(),
+                usual.feedBytes());
+    }
+
+    private static String name(int number) {
+        return "k%04d".formatted(number);
+    }
+
+    private static void deleteAll(WatchFixture fixture) {
+        fixture.apply(txn -> txn.delete(new KeyRange(new byte[] {0}, null, false), record -> {}));
+    }
+
+    private static List<String> deletions() {
+        return IntStream.range(0, KEYS)
+                .mapToObj(i -> "3 delete " + name(i) + " (before " + VALUE + ")")
+                .toList();
+    }
+
+    /** Lets a slow client read until the server sends nothing more. */
+    private List<WatchResponse> readAll(TestCall stream) {
+        List<WatchResponse> responses = new ArrayList<>(fixture.responses(stream));
+        while (!stream.isReady()) {
+            stream.clientReads();
+            responses.addAll(fixture.responses(stream));
+        }
+        return responses;
+    }
+
+    @Test
+    void streamsOneResponseWithBoundedMemory() {
+        TestCall stream = fixture.stream();
+        fixture.create(stream, everything().setPrevKv(true));
+        stream.slowDown(1);
+        deleteAll(fixture);
+        fixture.put("later", "1");
+        List<WatchResponse> responses = readAll(stream);
+        assertThat(responses).hasSize(2);
+        assertThat(responses.getFirst().getHeader().getRevision()).isEqualTo(3);
+        assertThat(events(responses.subList(0, 1))).isEqualTo(deletions());
+        assertThat(events(responses.subList(1, 2))).containsExactly("4 put later=1");
+        assertThat(stream.mostUnread()).isLessThan(PAGE_BYTES + 100);
+        assertThat(fixture.hub.stats().slowWatches()).isZero();
+    }
+
+    @Test
+    void sendsNothingElseBetweenFragments() {
+        TestCall stream = fixture.stream();
+        fixture.create(stream, everything().setPrevKv(true).setFragment(true).setWatchId(1));
+        fixture.create(stream, key("later").setWatchId(2));
+        fixture.create(stream, key("never").setWatchId(3));
+        stream.slowDown(1);
+        deleteAll(fixture);
+        fixture.settle();
+        stream.clientSends(cancelRequest(3));
+        fixture.put("later", "1");
+        List<WatchResponse> responses = readAll(stream);
+        int fragments =
+                (int) responses.stream().takeWhile(WatchResponse::getFragment).count();
+        assertThat(fragments).isGreaterThan(5);
+        assertThat(responses.subList(0, fragments + 1)).allSatisfy(response -> {
+            assertThat(response.getWatchId()).isEqualTo(1);
+            assertThat(response.getSerializedSize()).isLessThan(PAGE_BYTES);
+        });
+        assertThat(events(responses.subList(0, fragments + 1))).isEqualTo(deletions());
+        assertThat(responses.subList(fragments + 1, responses.size()))
+                .extracting(WatchResponse::getWatchId)
+                .containsExactlyInAnyOrder(1L, 2L, 3L);
+    }
+
+    @Test
+    void stalledClientDelaysNoOtherStream() {
+        TestCall stalled = fixture.stream();
+        fixture.create(stalled, everything().setPrevKv(true));
+        stalled.slowDown(1);
+        TestCall narrow = fixture.stream();
+        fixture.create(narrow, key(name(7)));
+        deleteAll(fixture);
+        fixture.put(name(7), "again");
+        assertThat(events(fixture.responses(narrow))).containsExactly("3 delete k0007", "4 put k0007=again");
+    }
+
+    @Test
+    void compactionDuringAStreamedResponseEndsTheStream() {
+        TestCall stream = fixture.stream();
+        fixture.create(stream, everything().setPrevKv(true));
+        stream.slowDown(1);
+        deleteAll(fixture);
+        fixture.settle();
+        fixture.put("later", "1");
+        fixture.compact(4);
+        stream.clientReads();
+        assertThat(fixture.responses(stream)).isEmpty();
+        assertThat(stream.status()).isEqualTo(StatusCode.INTERNAL);
+        assertThat(fixture.hub.stats().watches()).isZero();
+    }
+
+    @Test
+    void compactionBetweenFragmentsCancelsTheWatch() {
+        TestCall stream = fixture.stream();
+        fixture.create(stream, everything().setPrevKv(true).setFragment(true));
+        stream.slowDown(1);
+        deleteAll(fixture);
+        fixture.settle();
+        fixture.put("later", "1");
+        fixture.compact(4);
+        assertThat(readAll(stream).getLast().getCompactRevision()).isEqualTo(4);
+        assertThat(stream.status()).isNull();
+    }
+
+    @Test
+    void transportsWithoutStreamingTakeTurnsForMemory() {
+        List<TestCall> streams = List.of(fixture.stream(), fixture.stream());
+        for (TestCall stream : streams) {
+            stream.takeWholeMessagesOnly();
+            fixture.create(stream, everything().setPrevKv(true));
+            stream.slowDown(1);
+        }
+        deleteAll(fixture);
+        assertThat(events(fixture.responses(streams.get(0)))).isEqualTo(deletions());
+        assertThat(fixture.responses(streams.get(1))).isEmpty();
+        streams.get(0).clientReads();
+        assertThat(events(fixture.responses(streams.get(1)))).isEqualTo(deletions());
+    }
+
+    @Test
+    void cancelsAWatchWhoseResponseCanNeitherBeStreamedNorCollected() {
+        WatchFixture small = filled(600 << 10);
+        TestCall stream = small.stream();
+        stream.takeWholeMessagesOnly();
+        small.create(stream, everything().setPrevKv(true));
+        deleteAll(small);
+        assertThat(small.responses(stream))
+                .extracting(WatchResponse::getCancelReason)
+                .containsExactly("etcdserver: the events of a revision are too large for a response without fragments");
+    }
+}
