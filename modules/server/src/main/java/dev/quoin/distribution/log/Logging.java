@@ -61,7 +61,10 @@ public final class Logging {
         }
         RotationOptions rotation = rotation(values, outputs);
         for (String output : outputs.isEmpty() ? List.of("default") : outputs) {
-            root.addAppender(appender(context, output, values.text("log-format"), rotation));
+            DetachedAppender appender =
+                    new DetachedAppender(context, appender(context, output, values.text("log-format"), rotation));
+            appender.start();
+            root.addAppender(appender);
         }
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
