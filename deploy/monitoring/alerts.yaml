@@ -43,6 +43,12 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} has used up its quota or its disk. The cluster refuses writes until there is space again."
+      - alert: QuoinMemberStalled
+        expr: quoin_member_stalled{job="quoin", cause!="snapshot"} == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The {{ $labels.cause }} thread of {{ $labels.instance }} makes no progress: its disk hangs or is full."
       - alert: QuoinSlowLog
         expr: histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="quoin"}[5m])) > 0.1
         for: 10m

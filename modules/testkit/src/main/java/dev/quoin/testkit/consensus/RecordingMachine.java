@@ -39,6 +39,7 @@ public final class RecordingMachine implements StateMachine {
     private Predicate<MemberChange> veto = change -> false;
     private boolean installing;
     private boolean stateForEtcd;
+    private long progress;
 
     /**
      * The state that outlives the process: as of the last {@link RecordingMachine#persist}, or of an installed
@@ -97,6 +98,16 @@ public final class RecordingMachine implements StateMachine {
     public long persist() {
         durable.state = state;
         return state.index;
+    }
+
+    /** Raises the counter that {@link #progress} returns. */
+    public void makeProgress() {
+        progress++;
+    }
+
+    @Override
+    public long progress() {
+        return progress;
     }
 
     @Override

@@ -1,11 +1,9 @@
 package dev.quoin.consensus.raft.algorithm;
 
-import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.VoteRequest;
 import dev.quoin.consensus.raft.algorithm.message.VoteResponse;
 import dev.quoin.consensus.raft.algorithm.quorum.Ballots.Ballot;
 import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
-import java.util.List;
 
 /** How a member campaigns. */
 final class Elections {
@@ -45,21 +43,7 @@ final class Elections {
      * date.
      */
     private boolean hasUnappliedConfChange() {
-        long next = raft.log.applying().applied() + 1;
-        long end = raft.log.committed() + 1;
-        while (next < end) {
-            List<Entry> page = raft.log.slice(next, end, raft.log.applying().maxBytes());
-            if (page == null || page.isEmpty()) {
-                throw raft.trace.fatal("error scanning unapplied entries [%d, %d)", next, end);
-            }
-            for (Entry entry : page) {
-                if (entry.type().changesMembership()) {
-                    return true;
-                }
-            }
-            next += page.size();
-        }
-        return false;
+        return raft.log.hasUnappliedConfChange();
     }
 
     private void campaign(Campaign kind) {

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One member of a cluster. Owned by one thread, which drives it as the package description says; no method blocks or
- * does I/O, beyond what {@link dev.quoin.consensus.raft.algorithm.log.Storage} reads. After an
- * {@code InvariantViolation} it must not be used any more.
+ * does I/O. After an {@code InvariantViolation} it must not be used any more.
  */
 public final class RaftNode {
     private final RaftState raft;
@@ -78,6 +77,19 @@ public final class RaftNode {
             return StepResult.PEER_NOT_FOUND;
         }
         return steps.step(message);
+    }
+
+    /** Sets whether this member's log or state machine is stalled, which delays its campaigns. */
+    public void setStalled(boolean stalled) {
+        raft.stalled = stalled;
+    }
+
+    /** Resumes replication and applying after the storage has loaded entries that were not in memory. */
+    public void entriesLoaded() {
+        raft.log.applying().entriesLoaded();
+        if (raft.isLeader()) {
+            parts.replication.resumeAll();
+        }
     }
 
     /** Campaigns now, rather than when the election timeout passes. */
@@ -254,6 +266,11 @@ public final class RaftNode {
     /** The highest index that its state machine has reported as applied. */
     public long applied() {
         return raft.log.applying().applied();
+    }
+
+    /** Returns the index up to which its own log is durable. */
+    public long stableIndex() {
+        return raft.log.stableIndex();
     }
 
     /** The index of the last entry of its log. */

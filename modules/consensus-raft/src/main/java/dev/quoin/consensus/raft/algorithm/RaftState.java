@@ -33,6 +33,9 @@ final class RaftState {
     /** A leader proposes no membership change before this is applied: up to here there may be one that is not. */
     long pendingConfIndex;
 
+    /** Whether the log or the state machine makes no progress. Such a member lets the others campaign first. */
+    boolean stalled;
+
     List<ReadState> readStates = new ArrayList<>();
 
     RaftState(RaftConfig config) {

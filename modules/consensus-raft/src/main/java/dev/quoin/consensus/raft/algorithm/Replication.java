@@ -122,6 +122,16 @@ final class Replication {
         broadcast(false);
     }
 
+    /** Sends every follower as many appends as it lacks and may be sent. */
+    void resumeAll() {
+        ProgressMap progress = raft.tracker.progress();
+        for (int i = 0; i < progress.size(); i++) {
+            if (progress.idAt(i) != raft.id) {
+                sendMissing(progress.idAt(i), progress.at(i));
+            }
+        }
+    }
+
     private void broadcast(boolean evenIfEmpty) {
         ProgressMap progress = raft.tracker.progress();
         for (int i = 0; i < progress.size(); i++) {
@@ -183,6 +193,10 @@ final class Replication {
             List<Entry> found = raft.log.entriesFrom(follower.next(), raft.config.maxSizePerMessage());
             if (found == null) {
                 return evenIfEmpty && sendSnapshot(to, follower);
+            }
+            if (found.isEmpty() && follower.next() <= raft.log.lastIndex()) {
+                // They are being read from disk, and resumeAll sends them.
+                return false;
             }
             entries = found;
         }

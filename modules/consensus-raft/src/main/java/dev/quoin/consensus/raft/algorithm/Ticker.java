@@ -22,7 +22,7 @@ final class Ticker {
 
     private void tickOther() {
         raft.timers.tickElection();
-        if (raft.promotable() && raft.timers.electionDue()) {
+        if (raft.promotable() && raft.timers.electionDue(raft.stalled)) {
             raft.timers.restartElection();
             parts.elections.timeout();
         }

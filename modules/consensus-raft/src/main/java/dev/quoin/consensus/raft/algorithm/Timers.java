@@ -4,6 +4,9 @@ import java.util.function.IntUnaryOperator;
 
 /** Counts ticks. What time a tick takes is the caller's business. */
 final class Timers {
+    /** Extra election timeouts that a stalled member waits: enough for two attempts by the others. */
+    private static final int STALLED_TIMEOUTS = 4;
+
     private final int electionTick;
     private final int heartbeatTick;
     private final IntUnaryOperator randomInt;
@@ -41,9 +44,12 @@ final class Timers {
         electionElapsed = 0;
     }
 
-    /** Whether a member that is no leader has waited long enough. */
-    boolean electionDue() {
-        return electionElapsed >= randomizedElectionTimeout;
+    /**
+     * Returns true if a member that is no leader has waited long enough. A stalled member campaigns only as a last
+     * resort: all members may be stalled, or its log may be the only one that can win.
+     */
+    boolean electionDue(boolean stalled) {
+        return electionElapsed >= randomizedElectionTimeout + (stalled ? STALLED_TIMEOUTS * electionTick : 0);
     }
 
     /** Whether a full election timeout has passed; starts the next, if so. */

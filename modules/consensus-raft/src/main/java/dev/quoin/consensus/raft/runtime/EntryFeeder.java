@@ -13,6 +13,7 @@ import dev.quoin.consensus.raft.runtime.member.ChangeDecision;
 import dev.quoin.consensus.raft.runtime.member.Memberships;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ final class EntryFeeder {
     private List<Entry> batch = new ArrayList<>();
     private List<StorageApplied> responses = new ArrayList<>();
     private List<ChangeDecision> decisions = new ArrayList<>();
+    private final AtomicLong batches = new AtomicLong();
     private long batchBytes;
     private ConfState members;
 
@@ -71,6 +73,11 @@ final class EntryFeeder {
         }
     }
 
+    /** Returns a counter that rises while entries are applied. Any thread. */
+    long progress() {
+        return batches.get() + machine.progress();
+    }
+
     /** The state machine holds another state from now on. */
     void installed(ConfState newMembers) {
         members = newMembers;
@@ -82,6 +89,7 @@ final class EntryFeeder {
             batch = new ArrayList<>(entries.size());
             batchBytes = 0;
             machine.apply(entries);
+            batches.incrementAndGet();
         }
     }
 

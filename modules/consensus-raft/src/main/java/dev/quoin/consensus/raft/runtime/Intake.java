@@ -73,7 +73,11 @@ final class Intake<T extends Object> {
 
     private boolean add(T item) {
         long own = weigher.applyAsLong(item);
-        if (weight.addAndGet(own) <= maxWeight && queue.offerIfBelowThreshold(item, capacity)) {
+        if (own == 0) {
+            return queue.offerIfBelowThreshold(item, capacity);
+        }
+        // The last item may exceed the limit, so that one of any size can pass.
+        if (weight.getAndAdd(own) < maxWeight && queue.offerIfBelowThreshold(item, capacity)) {
             return true;
         }
         weight.addAndGet(-own);
@@ -82,8 +86,9 @@ final class Intake<T extends Object> {
 
     private @Nullable T poll() {
         T item = queue.poll();
-        if (item != null) {
-            weight.addAndGet(-weigher.applyAsLong(item));
+        long own = item == null ? 0 : weigher.applyAsLong(item);
+        if (own != 0) {
+            weight.addAndGet(-own);
         }
         return item;
     }

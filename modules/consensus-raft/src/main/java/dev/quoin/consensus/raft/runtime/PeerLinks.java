@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
@@ -34,7 +35,7 @@ final class PeerLinks implements PeerHandler {
 
     private final long ownId;
     private final PeerTransport transport;
-    private final Intake<Received> messages;
+    private final Consumer<Received> messages;
     private final LongConsumer unreachable;
     private final SnapshotInbox snapshots;
     private final LongFunction<UnaryOperator<Entry>> entriesForEtcd;
@@ -53,8 +54,7 @@ final class PeerLinks implements PeerHandler {
     /**
      * Links a member to the others.
      *
-     * @param messages takes the messages of others; when it is full they are dropped, as if they had been lost on the
-     *     way
+     * @param messages takes the messages of others; called by any thread
      * @param unreachable is told which member cannot be reached; called by any thread
      * @param entriesForEtcd makes entries such as the etcd with an id reads them
      * @param firstNumber of the proposals that are passed on; random, so that no other member or later life uses it
@@ -62,7 +62,7 @@ final class PeerLinks implements PeerHandler {
     PeerLinks(
             long ownId,
             PeerTransport transport,
-            Intake<Received> messages,
+            Consumer<Received> messages,
             LongConsumer unreachable,
             SnapshotInbox snapshots,
             LongFunction<UnaryOperator<Entry>> entriesForEtcd,
@@ -120,8 +120,7 @@ final class PeerLinks implements PeerHandler {
             return;
         }
         complainedOf.remove(from);
-        // Where too many wait, this one is lost, as it could have been on the way.
-        boolean ignored = messages.offer(new Received(message, numbered.number(), bytes.remaining()));
+        messages.accept(new Received(message, numbered.number(), bytes.remaining()));
     }
 
     /** An etcd numbers no proposals; its connection repeats none. Its messages have the whole array. */

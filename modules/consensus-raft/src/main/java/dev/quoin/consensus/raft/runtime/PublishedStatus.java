@@ -31,6 +31,7 @@ final class PublishedStatus {
     private MatchIndexes matches = new MatchIndexes(0, new long[0]);
     private volatile ConsensusStatus status;
     private volatile boolean readSafe;
+    private volatile String trouble = "";
     private volatile long applied;
     /** Of the apply thread alone. */
     private long lastChange;
@@ -87,6 +88,15 @@ final class PublishedStatus {
         if (status.appliedIndex() >= lastChange) {
             applied = index;
         }
+    }
+
+    /** Returns why this member does not take part, or an empty text. */
+    String trouble() {
+        return trouble;
+    }
+
+    void setTrouble(String description) {
+        trouble = description;
     }
 
     /** Whether this member leads, and no other needs to hear of it. Called by the raft thread. */

@@ -52,6 +52,7 @@ final class RaftDriver {
     private final PublishedStatus published;
     private final WriteStages stages;
     private final ElectionLog elections;
+    private final StallMonitor stalls;
     private long applied;
     private long handedOut;
 
@@ -67,7 +68,7 @@ final class RaftDriver {
     record Waiting(Admission admission, ReadBarriers reads, PendingChanges changes, PendingTransfers transfers) {}
 
     /** The member as others see it: its status, its metrics, its log. */
-    record Telling(PublishedStatus published, WriteStages stages, ElectionLog elections) {}
+    record Telling(PublishedStatus published, WriteStages stages, ElectionLog elections, StallMonitor stalls) {}
 
     RaftDriver(
             RaftNode node,
@@ -91,6 +92,7 @@ final class RaftDriver {
         this.published = telling.published;
         this.stages = telling.stages;
         this.elections = telling.elections;
+        this.stalls = telling.stalls;
         history.put(applied, node.config());
     }
 
@@ -111,8 +113,15 @@ final class RaftDriver {
     }
 
     void tick() {
-        elections.watch(node, "no leader is known", node::tick);
         long now = work.now();
+        stalls.tick(node, handedOut > applied);
+        admission.tick(stalls.isApplyDelayed(), now);
+        if (stalls.shouldTransfer(node)) {
+            // Entries in the log survive the transfer, and proposals that other members have forwarded do not.
+            admission.admit(node, now);
+            stalls.transfer(node);
+        }
+        elections.watch(node, "no leader is known", node::tick);
         reads.tick(node, now);
         changes.tick(now);
         transfers.tick(now);
@@ -122,6 +131,11 @@ final class RaftDriver {
             writtenCommit = node.committed();
             work.writeCommit();
         }
+    }
+
+    /** Returns true if there are no heartbeats to send, and no work whose progress the ticks must measure. */
+    boolean mayRest() {
+        return published.leadsNobody() && !work.isWriting() && handedOut <= applied;
     }
 
     void propose(ProposalQueue.Proposal proposal) {
@@ -153,17 +167,27 @@ final class RaftDriver {
 
     void receive(PeerLinks.Received received) {
         if (received.message() instanceof Propose forwarded) {
-            admission.add(received.number(), forwarded);
+            admission.add(received.number(), forwarded, work.now());
+            return;
+        }
+        if (received.message() instanceof Append && work.isLogFull()) {
+            // The leader sends it again, as after a loss in the network.
             return;
         }
         if (received.message() instanceof ReadIndex) {
             admission.readAsked(work.now());
         }
-        if (received.message() instanceof TimeoutNow) {
-            elections.watchHandingOver(node, () -> node.step(received.message()));
-        } else {
+        if (!(received.message() instanceof TimeoutNow)) {
             node.step(received.message());
+        } else if (!stalls.declinesLeadership()) {
+            elections.watchHandingOver(node, () -> node.step(received.message()));
         }
+    }
+
+    /** Uses entries that were read from disk. They are available only during this call. */
+    void entriesLoaded() {
+        node.entriesLoaded();
+        round();
     }
 
     void unreachable(long peer) {
@@ -249,6 +273,9 @@ final class RaftDriver {
     /** Does all that has come up since the last round. */
     void round() {
         if (admission.anyWait()) {
+            if (toldLeader != 0 && toldLeader != node.lead()) {
+                admission.leaderLost();
+            }
             admission.admit(node, work.now());
         }
         reads.begin(node, work.now());

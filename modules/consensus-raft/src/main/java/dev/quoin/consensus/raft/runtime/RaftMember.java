@@ -167,6 +167,11 @@ final class RaftMember implements ConsensusNode {
         return Math.max(0, log.room() - options.log().keptFree());
     }
 
+    @Override
+    public String trouble() {
+        return published.trouble();
+    }
+
     /** As many entries as take half of what the log may, going by the size of those that are there. */
     private long keptWhenTooBig(long most) {
         long entries = log.lastIndex() - log.firstIndex() + 1;

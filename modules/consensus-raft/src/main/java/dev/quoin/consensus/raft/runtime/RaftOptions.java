@@ -20,7 +20,7 @@ import dev.quoin.consensus.raft.wal.LogOptions;
  * @param logBytes the size of the log beyond which fewer entries are kept for followers
  * @param maxApplyGap entries committed and not yet applied beyond which proposals are refused
  * @param maxProposals that may wait for the raft thread
- * @param maxUncommittedBytes of a leader's proposals that are not applied yet, beyond which it refuses more
+ * @param maxUncommittedBytes of a leader's proposals that are not applied yet, beyond which further ones wait
  * @param writeWindowBytes of writes in flight while somebody reads; 0 for no limit
  * @param log sizes of the log
  */
@@ -93,8 +93,7 @@ record RaftOptions(
                         "max-uncommitted-bytes",
                         MemoryShare.atMostDefault(MemoryPart.HEAP, 4),
                         "64MiB",
-                        "Bytes of requests that a leader accepts before they are applied. Further requests are"
-                                + " refused.",
+                        "Bytes of requests that a leader appends before they are applied. Further requests wait.",
                         ConfigRange.atLeast("1MiB"))
                 .key(
                         "write-window-bytes",

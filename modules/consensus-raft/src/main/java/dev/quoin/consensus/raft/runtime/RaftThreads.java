@@ -3,6 +3,7 @@ package dev.quoin.consensus.raft.runtime;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.host.Meters;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
@@ -12,13 +13,17 @@ import dev.quoin.consensus.raft.algorithm.confchange.ConfChangeCodec;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.InstallSnapshot;
 import dev.quoin.consensus.raft.algorithm.message.Message;
+import dev.quoin.consensus.raft.algorithm.message.Propose;
 import dev.quoin.consensus.raft.algorithm.message.StorageAppended;
+import dev.quoin.consensus.raft.runtime.log.EntryLoader;
 import dev.quoin.consensus.raft.runtime.log.LogWriter;
 import dev.quoin.consensus.raft.runtime.log.RaftStorage;
 import dev.quoin.consensus.raft.runtime.member.Memberships;
 import dev.quoin.consensus.raft.runtime.member.PendingChanges;
 import dev.quoin.consensus.raft.runtime.member.PendingTransfers;
 import dev.quoin.consensus.raft.runtime.propose.Admission;
+import dev.quoin.consensus.raft.runtime.propose.Backlog;
+import dev.quoin.consensus.raft.runtime.propose.ForwardedProposals;
 import dev.quoin.consensus.raft.runtime.propose.ProposalQueue;
 import dev.quoin.consensus.raft.runtime.propose.WriteStages;
 import dev.quoin.consensus.raft.runtime.snapshot.OutgoingSnapshots;
@@ -31,7 +36,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the three threads of a member, connects them, and ends them. */
+/** Starts the threads of a member, connects them, and ends them. */
 final class RaftThreads {
     private static final int RAFT_INBOX = 8192;
     private static final int WORK_INBOX = 1024;
@@ -39,6 +44,14 @@ final class RaftThreads {
     private static final int MAX_MESSAGES = 4096;
     private static final int MAX_REQUESTS = 256;
     private static final long MAX_MESSAGES_BYTES = 64 << 20;
+    private static final int MAX_FORWARDED_MESSAGES = 1 << 16;
+
+    /** Twice the client writes that a member has in flight with default flags. */
+    private static final long MIN_OWN_BACKLOG_BYTES = 32 << 20;
+
+    /** The client writes that the other members of a cluster of seven have in flight, with a margin. */
+    private static final long MIN_FORWARDED_BACKLOG_BYTES = 128 << 20;
+
     private static final long MAX_MESSAGE_BYTES = 512 << 10;
     private static final int MAX_INFLIGHT_MESSAGES = 512;
     private static final long MAX_INFLIGHT_BYTES = 32 << 20;
@@ -59,6 +72,11 @@ final class RaftThreads {
     private final Agent raft;
     private final Agent write;
     private final Agent apply;
+    private final Agent read;
+    private final EntryLoader loader;
+    private final Backlog ownBacklog;
+    private final Backlog forwardedBacklog;
+    private final Meters.Counter droppedForwarded;
     private final LogWriter writer;
     private final EntryFeeder applier;
     private final PeerLinks links;
@@ -67,6 +85,7 @@ final class RaftThreads {
     private final Intake<ProposalQueue.Proposal> proposals;
     private final Intake<Completion<Long>> reads;
     private final Intake<PeerLinks.Received> messages;
+    private final Intake<PeerLinks.Received> forwarded;
     private final Intake<Request> requests;
     private @Nullable RaftDriver driver;
     private final HeartbeatMeter heartbeats;
@@ -98,6 +117,20 @@ final class RaftThreads {
         raft = host.startAgent("raft", RAFT_INBOX, this::endRound);
         write = host.startAgent("raft-log", WORK_INBOX, this::endWrite);
         apply = host.startAgent("raft-apply", WORK_INBOX, this::endApply);
+        read = host.startAgent("raft-read", EntryLoader.MAX_READS, () -> {});
+        loader = new EntryLoader(
+                log, read, task -> toDriver(d -> task.run()), () -> withDriver(RaftDriver::entriesLoaded, () -> {}));
+        ownBacklog = new Backlog(Math.max(MIN_OWN_BACKLOG_BYTES, options.maxUncommittedBytes()));
+        forwardedBacklog = new Backlog(Math.max(MIN_FORWARDED_BACKLOG_BYTES, options.maxUncommittedBytes()));
+        droppedForwarded = host.meters()
+                .counter(
+                        "quoin_forwarded_proposals_dropped_total",
+                        "Proposals of other members that this member dropped because too many were waiting.");
+        forwarded = new Intake<>(
+                MAX_FORWARDED_MESSAGES,
+                raft,
+                received -> withDriver(d -> d.receive(received), () -> dropForwarded(received)),
+                received -> {});
         messages = new Intake<>(
                 MAX_MESSAGES,
                 MAX_MESSAGES_BYTES,
@@ -113,14 +146,14 @@ final class RaftThreads {
         links = new PeerLinks(
                 ownId,
                 context.peers(),
-                messages,
+                this::received,
                 this::unreachable,
                 (message, encoded) -> spool.receive(message, encoded, this::arrived),
                 member -> entry -> Memberships.forEtcd(entry, member, context.stateMachine()),
                 host.random("raft-peers").nextLong());
         writer = new LogWriter(host, log, ownId, links::send, this::written);
         applier = new EntryFeeder(context.stateMachine(), this::applied);
-        work = new RaftWork(host, write, apply, writer, applier, context.stateMachine(), spool, this::toDriver);
+        work = new RaftWork(host, write, apply, writer, loader, applier, context.stateMachine(), spool, this::toDriver);
         snapshots = new OutgoingSnapshots(
                 context.peers(),
                 work::openSnapshot,
@@ -130,7 +163,7 @@ final class RaftThreads {
                 options.maxProposals(),
                 raft,
                 proposal -> withDriver(d -> d.propose(proposal), () -> dropped(proposal)),
-                RaftThreads::dropped);
+                this::dropped);
         reads = new Intake<>(
                 MAX_READS, raft, read -> withDriver(d -> d.read(read), () -> stopped(read)), RaftThreads::stopped);
     }
@@ -146,7 +179,31 @@ final class RaftThreads {
     }
 
     boolean propose(ProposalQueue.Proposal proposal) {
-        return proposals.offer(proposal);
+        if (!ownBacklog.tryAdd(1, proposal.command().length)) {
+            return false;
+        }
+        boolean taken = proposals.offer(proposal);
+        if (!taken) {
+            ownBacklog.remove(1, proposal.command().length);
+        }
+        return taken;
+    }
+
+    /** Raft repeats a lost message of any other kind, but not a proposal. So proposals have their own queue. */
+    private void received(PeerLinks.Received received) {
+        if (!(received.message() instanceof Propose proposal)) {
+            messages.offer(received);
+        } else if (!forwardedBacklog.tryAdd(proposal.entries().size(), Entry.payloadSize(proposal.entries()))) {
+            droppedForwarded.add(proposal.entries().size());
+        } else if (!forwarded.offer(received)) {
+            dropForwarded(received);
+        }
+    }
+
+    private void dropForwarded(PeerLinks.Received received) {
+        List<Entry> entries = ((Propose) received.message()).entries();
+        forwardedBacklog.remove(entries.size(), Entry.payloadSize(entries));
+        droppedForwarded.add(entries.size());
     }
 
     boolean read(Completion<Long> done) {
@@ -176,12 +233,14 @@ final class RaftThreads {
         stopping = true;
         context.peers().close();
         raft.close();
+        read.close();
         work.writeCommit();
         write.close();
         apply.close();
         proposals.stop();
         reads.stop();
         messages.stop();
+        forwarded.stop();
         requests.stop();
         if (driver != null) {
             driver.stop();
@@ -202,14 +261,24 @@ final class RaftThreads {
                 snapshots,
                 new RaftDriver.Waiting(
                         new Admission(
-                                options.maxUncommittedBytes(),
-                                tuning.writeWindowBytes(),
+                                new ProposalQueue(ownBacklog),
+                                new ForwardedProposals(forwardedBacklog),
+                                new Admission.Limits(
+                                        options.maxUncommittedBytes(),
+                                        tuning.writeWindowBytes(),
+                                        requestNanos() + electionNanos()),
+                                links::send,
+                                work::logBacklogBytes,
                                 stages,
                                 host.clock().nanoTime()),
                         new ReadBarriers(random.nextLong(), READ_RETRY_NANOS, requestNanos()),
                         new PendingChanges(random.nextLong(), requestNanos()),
                         new PendingTransfers(electionNanos())),
-                new RaftDriver.Telling(published, stages, new ElectionLog(host)));
+                new RaftDriver.Telling(
+                        published,
+                        stages,
+                        new ElectionLog(host),
+                        new StallMonitor(work, published, host.meters(), options.electionTicks())));
         driver = begun;
         if (isNew && !context.bootstrap().initialMembers().isEmpty()) {
             begun.bootstrap(initialEntries());
@@ -229,6 +298,7 @@ final class RaftThreads {
     private RaftConfig config(RandomGenerator random, long applied) {
         RaftStorage storage = new RaftStorage(
                 log,
+                loader,
                 Memberships.toConfState(context.stateMachine().membership()),
                 () -> snapshots.offer(log.firstIndex() - 1));
         return RaftConfig.builder(ownId, storage)
@@ -238,7 +308,6 @@ final class RaftThreads {
                 .asyncStorageWrites(true)
                 .maxSizePerMessage(MAX_MESSAGE_BYTES)
                 .maxCommittedSizePerReady(MAX_APPLYING_BYTES)
-                .maxUncommittedSize(options.maxUncommittedBytes())
                 .maxInflightMessages(MAX_INFLIGHT_MESSAGES)
                 .maxInflightBytes(MAX_INFLIGHT_BYTES)
                 .stepDownOnRemoval(true)
@@ -251,7 +320,7 @@ final class RaftThreads {
     private void tick() {
         heartbeats.tick(!rests && published.status().leader());
         // Without heartbeats a tick only ends what waits for a time limit, and that is seconds.
-        rests = tuning.restAlone() && published.leadsNobody();
+        rests = tuning.restAlone() && driver != null && driver.mayRest();
         raft.schedule(rests ? electionNanos() : tickNanos(), this::tick);
         withDriver(RaftDriver::tick, () -> {});
     }
@@ -324,7 +393,8 @@ final class RaftThreads {
         }
     }
 
-    private static void dropped(ProposalQueue.Proposal proposal) {
+    private void dropped(ProposalQueue.Proposal proposal) {
+        ownBacklog.remove(1, proposal.command().length);
         proposal.onDropped().dropped(Reason.STOPPED);
     }
 

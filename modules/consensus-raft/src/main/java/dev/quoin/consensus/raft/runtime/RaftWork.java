@@ -9,6 +9,7 @@ import dev.quoin.consensus.raft.algorithm.message.Message;
 import dev.quoin.consensus.raft.algorithm.message.Snapshot;
 import dev.quoin.consensus.raft.algorithm.message.StorageAppend;
 import dev.quoin.consensus.raft.algorithm.message.StorageApply;
+import dev.quoin.consensus.raft.runtime.log.EntryLoader;
 import dev.quoin.consensus.raft.runtime.log.Handover;
 import dev.quoin.consensus.raft.runtime.log.LogQueue;
 import dev.quoin.consensus.raft.runtime.log.LogWriter;
@@ -30,6 +31,8 @@ final class RaftWork {
     private final StateMachine machine;
     private final SnapshotSpool spool;
     private final Consumer<Consumer<RaftDriver>> toDriver;
+    private final EntryLoader loader;
+    private int installations;
 
     /** @param toDriver runs something with the driver, on the raft thread, and loses nothing */
     RaftWork(
@@ -37,6 +40,7 @@ final class RaftWork {
             Agent write,
             Agent apply,
             LogWriter writer,
+            EntryLoader loader,
             EntryFeeder applier,
             StateMachine machine,
             SnapshotSpool spool,
@@ -44,6 +48,7 @@ final class RaftWork {
         this.host = host;
         this.toLog = new LogQueue(write, writer);
         this.toApply = new Handover(apply);
+        this.loader = loader;
         this.applier = applier;
         this.machine = machine;
         this.spool = spool;
@@ -52,6 +57,8 @@ final class RaftWork {
 
     /** Returns the answers that may leave at once; the log thread gives the others. */
     List<Message> append(StorageAppend append) {
+        loader.appending(append);
+        installations += append.snapshot() == null ? 0 : 1;
         return toLog.add(append);
     }
 
@@ -64,6 +71,27 @@ final class RaftWork {
         return toLog.isWriting();
     }
 
+    boolean isLogFull() {
+        return toLog.isFull();
+    }
+
+    long logBacklogBytes() {
+        return toLog.backlogBytes();
+    }
+
+    long logProgress() {
+        return toLog.progress();
+    }
+
+    long applyProgress() {
+        return applier.progress();
+    }
+
+    /** Returns true from when the algorithm has accepted a snapshot until the state machine holds it. */
+    boolean isInstalling() {
+        return installations > 0;
+    }
+
     void apply(StorageApply apply) {
         toApply.add(() -> applier.take(apply));
     }
@@ -71,7 +99,10 @@ final class RaftWork {
     void install(Snapshot snapshot) {
         toApply.add(() -> {
             installNow(snapshot.index());
-            toDriver.accept(driver -> driver.installed(snapshot.index()));
+            toDriver.accept(driver -> {
+                installations--;
+                driver.installed(snapshot.index());
+            });
         });
     }
 

@@ -2,8 +2,11 @@ package dev.quoin.consensus.raft.wal;
 
 import dev.quoin.consensus.raft.algorithm.log.Storage;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
+import dev.quoin.consensus.raft.algorithm.message.EntryType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,7 @@ final class LogIndex {
 
     private final List<Point> points = new ArrayList<>();
     private final TermRuns terms = new TermRuns();
+    private final NavigableSet<Long> confChanges = new TreeSet<>();
     private final EntryCache cache;
     private StartMark start = StartMark.BEGINNING;
     private long last;
@@ -58,9 +62,17 @@ final class LogIndex {
         return index > start.index() && index <= last ? terms.termAt(index) : Storage.UNKNOWN_TERM;
     }
 
+    synchronized boolean hasConfChange(long from, long end) {
+        Long next = confChanges.ceiling(from);
+        return next != null && next < end;
+    }
+
     /** An entry lies in the log now, and overrides those from its index on. */
-    synchronized void placed(long index, long term, @Nullable Point point) {
+    synchronized void placed(long index, long term, EntryType type, @Nullable Point point) {
         override(index);
+        if (type.changesMembership()) {
+            confChanges.add(index);
+        }
         if (point != null) {
             points.add(point);
         }
@@ -73,7 +85,11 @@ final class LogIndex {
         override(entries.getFirst().index());
         points.addAll(newPoints);
         for (int i = 0; i < entries.size(); i++) {
-            terms.put(entries.get(i).index(), entries.get(i).term());
+            Entry entry = entries.get(i);
+            terms.put(entry.index(), entry.term());
+            if (entry.type().changesMembership()) {
+                confChanges.add(entry.index());
+            }
         }
         last = entries.getLast().index();
         cache.add(entries);
@@ -83,11 +99,13 @@ final class LogIndex {
     synchronized void startAt(StartMark mark) {
         if (mark.replaces() || mark.index() > last) {
             points.clear();
+            confChanges.clear();
             last = mark.index();
             cache.clear(mark.index() + 1);
         }
         start = mark;
         terms.dropBefore(mark.index());
+        confChanges.headSet(mark.index(), true).clear();
         cache.dropBefore(mark.index() + 1);
     }
 
@@ -137,6 +155,9 @@ final class LogIndex {
     }
 
     private void override(long index) {
+        while (!confChanges.isEmpty() && confChanges.last() >= index) {
+            confChanges.pollLast();
+        }
         while (!points.isEmpty() && points.getLast().index >= index) {
             points.removeLast();
         }

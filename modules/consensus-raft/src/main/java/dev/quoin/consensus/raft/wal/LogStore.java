@@ -172,6 +172,18 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
+    /** Returns entries like {@link #entries}, but none if the first one is not in memory. Never waits for the disk. */
+    public @Nullable List<Entry> cachedEntries(long from, long end, long maxBytes) {
+        List<Entry> found = new ArrayList<>((int) Math.min(end - from, 64));
+        index.addCached(from, end, maxBytes, found);
+        return found.isEmpty() && from < firstIndex() ? null : found;
+    }
+
+    /** Returns true if an entry in a range is a membership change. Never waits for the disk. */
+    public boolean hasConfChange(long from, long end) {
+        return index.hasConfChange(from, end);
+    }
+
     /** Frees the memory of the entries up to an index, which must be flushed. They are read from disk afterwards. */
     public void uncache(long upTo) {
         index.uncache(upTo);

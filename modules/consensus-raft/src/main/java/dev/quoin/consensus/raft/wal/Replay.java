@@ -3,6 +3,7 @@ package dev.quoin.consensus.raft.wal;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.consensus.raft.algorithm.message.EntryType;
 import dev.quoin.consensus.raft.algorithm.message.HardState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -94,6 +95,7 @@ final class Replay {
         index.placed(
                 entryIndex,
                 scanner.bodyLong(Long.BYTES),
+                EntryType.ofCode(scanner.type() - RecordHeader.ENTRY),
                 points.next(entryIndex, segment, scanner.position(), scanner.crcBefore()));
     }
 

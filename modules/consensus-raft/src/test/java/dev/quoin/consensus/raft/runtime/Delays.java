@@ -1,10 +1,12 @@
 package dev.quoin.consensus.raft.runtime;
 
 import dev.quoin.testkit.consensus.SimMember;
+import dev.quoin.testkit.host.DiskOperation;
 import dev.quoin.testkit.host.SimDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /** Blocks single threads of a simulated member in virtual time. */
 final class Delays {
@@ -25,6 +27,15 @@ final class Delays {
             throw new UncheckedIOException(e);
         }
         disk.setMaxSyncNanos(0);
+    }
+
+    /** Blocks each thread that performs a disk operation of one kind. */
+    static void blockEach(SimMember member, DiskOperation kind, Supplier<Duration> time) {
+        member.host().disk().inject((operation, path) -> {
+            if (operation == kind) {
+                block(member, time.get());
+            }
+        });
     }
 
     /** Blocks the apply thread when it reaches a command. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What cannot be committed at the moment waits, up to a bound; only what is beyond it is refused. */
+/** What cannot be committed at the moment waits: in the log up to a bound, and in front of the log beyond it. */
 class UncommittedTest {
     private static final int FITTING = 16;
     private static final String LARGE = "x".repeat((1 << 20) / FITTING - 8);
@@ -23,20 +23,20 @@ class UncommittedTest {
         SimMember leader = cluster.awaitLeader();
         cluster.network().isolate(leader.id(), List.of(1L, 2L, 3L));
         List<SimCluster.Proposal> proposals = new ArrayList<>();
-        for (int i = 0; i <= FITTING; i++) {
+        for (int i = 0; i < 2 * FITTING; i++) {
             proposals.add(cluster.propose(leader, "c%02d".formatted(i) + LARGE));
             cluster.simulation().runFor(Duration.ofMillis(1));
         }
         assertThat(proposals).allMatch(SimCluster.Proposal::accepted);
-        assertThat(proposals.subList(0, FITTING))
-                .extracting(SimCluster.Proposal::dropped)
-                .containsOnly("");
-        assertThat(proposals.getLast().dropped()).isEqualTo("OVERLOADED");
+        assertThat(proposals).extracting(SimCluster.Proposal::dropped).containsOnly("");
+        assertThat(leader.node().status().lastIndex() - leader.node().status().appliedIndex())
+                .as("the last entry may exceed the bound")
+                .isEqualTo(FITTING + 1);
         cluster.network().heal();
         cluster.awaitAgreement();
         assertThat(SimCluster.commandsOf(leader))
                 .extracting(command -> command.substring(0, 3))
-                .containsExactlyElementsOf(proposals.subList(0, FITTING).stream()
+                .containsExactlyElementsOf(proposals.stream()
                         .map(proposal -> proposal.command().substring(0, 3))
                         .toList());
         assertThat(cluster.leaders()).containsExactly(leader);

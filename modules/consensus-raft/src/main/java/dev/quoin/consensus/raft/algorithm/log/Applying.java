@@ -59,7 +59,13 @@ public final class Applying {
         if (entries == null) {
             throw trace.fatal("entries from %d are cut off but not applied", handedOut + 1);
         }
+        paused = entries.isEmpty();
         return entries;
+    }
+
+    /** Ends the pause that began when {@link #next} found its entries not in memory. */
+    public void entriesLoaded() {
+        paused = bytes >= maxBytes;
     }
 
     /** Entries have been handed out. */

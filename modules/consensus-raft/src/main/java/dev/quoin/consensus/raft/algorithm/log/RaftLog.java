@@ -174,16 +174,16 @@ public final class RaftLog {
     }
 
     /**
-     * Entries from an index to the end, within a limit but at least one; none beyond the end; null if the first has
-     * been cut off.
+     * Entries from an index to the end, within a limit; none beyond the end or while they are being loaded; null if the
+     * first has been cut off.
      */
     public @Nullable List<Entry> entriesFrom(long index, long maxBytes) {
         return index > lastIndex() ? List.of() : slice(index, lastIndex() + 1, maxBytes);
     }
 
     /**
-     * Entries from one index up to, not including, another, within a limit but at least one; null if the first has been
-     * cut off.
+     * Entries from one index up to, not including, another, within a limit but at least one; none while they are being
+     * loaded; null if the first has been cut off.
      */
     public @Nullable List<Entry> slice(long from, long to, long maxBytes) {
         if (from > to || to > lastIndex() + 1) {
@@ -199,6 +199,25 @@ public final class RaftLog {
             return null;
         }
         return SpanningRead.read(storage, unstable, from, to, maxBytes);
+    }
+
+    /** Returns true if a committed entry that is not applied yet is a membership change. */
+    public boolean hasUnappliedConfChange() {
+        long from = applying.applied() + 1;
+        long end = committed + 1;
+        long stableEnd = Math.min(end, unstable.offset());
+        if (from < stableEnd && storage.hasConfChange(from, stableEnd)) {
+            return true;
+        }
+        long unstableFrom = Math.max(from, stableEnd);
+        if (unstableFrom < end) {
+            for (Entry entry : unstable.slice(unstableFrom, end)) {
+                if (entry.type().changesMembership()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     @Override

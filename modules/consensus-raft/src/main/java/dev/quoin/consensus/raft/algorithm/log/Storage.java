@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The durable part of a member's log, as the algorithm reads it. Called from the thread that runs the member, while the
- * log thread appends and cuts: implementations are safe for that, and the calls are cheap and do not wait for the disk,
- * {@link #entries} on old entries apart.
+ * log thread appends and cuts: implementations are safe for that, and the calls are cheap and do not wait for the disk.
  *
  * <p>What was written last is read back soon: whatever is applied is read here once it is stable, and so is what
  * followers still lack. So implementations keep the end of the log in memory, and hand out the very entries that were
@@ -45,11 +44,18 @@ public interface Storage {
      * Entries from one index up to, not including, another.
      *
      * @param maxBytes limit on their encoded size together; the first one is returned in any case
-     * @return at least one entry, in order and without gaps; neither the list nor the entries change afterwards. Null
-     *     when the first one has been cut off
+     * @return entries in order and without gaps; neither the list nor the entries change afterwards. Null if the first
+     *     one has been compacted. Empty if it must be read from disk first: the owner of the storage then calls
+     *     {@code RaftNode.entriesLoaded} when a second attempt will succeed
      */
     @Nullable
     List<Entry> entries(long from, long to, long maxBytes);
+
+    /** Returns true if an entry from one index up to, not including, another is a membership change. */
+    default boolean hasConfChange(long from, long to) {
+        List<Entry> found = entries(from, to, Long.MAX_VALUE);
+        return found == null || found.stream().anyMatch(entry -> entry.type().changesMembership());
+    }
 
     /**
      * A snapshot to send to a follower, at least as new as {@code firstIndex() - 1}, or null if none can be had just

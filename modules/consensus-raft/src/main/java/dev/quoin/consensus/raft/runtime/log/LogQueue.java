@@ -2,6 +2,7 @@ package dev.quoin.consensus.raft.runtime.log;
 
 import dev.quoin.api.host.Agent;
 import dev.quoin.consensus.raft.algorithm.message.ConfState;
+import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.HardState;
 import dev.quoin.consensus.raft.algorithm.message.Message;
 import dev.quoin.consensus.raft.algorithm.message.StorageAppend;
@@ -13,9 +14,13 @@ import org.jspecify.annotations.Nullable;
  * wakes nobody: a mere advance of the commit index is kept until something else is written. Lives on the raft thread.
  */
 public final class LogQueue {
+    /** Several times the appends that a leader has in flight to one follower. */
+    private static final int MAX_UNDER_WAY = 4096;
+
     private final Handover toLog;
     private final LogWriter writer;
     private int underWay;
+    private long queuedBytes;
     private @Nullable Message lastPromised;
     private @Nullable HardState unwritten;
 
@@ -33,6 +38,7 @@ public final class LogQueue {
         HardState state = work.hardState() == null ? unwritten : work.hardState();
         unwritten = null;
         underWay++;
+        queuedBytes += Entry.payloadSize(work.entries());
         lastPromised = work.responses().isEmpty() ? null : work.responses().getLast();
         toLog.add(() -> writer.take(work, state));
         return List.of();
@@ -55,6 +61,21 @@ public final class LogQueue {
     /** Whether the log thread has work that it has not reported as done. */
     public boolean isWriting() {
         return underWay > 0;
+    }
+
+    /** Returns true if a follower must ignore appends, because each would queue a response behind a hung disk. */
+    public boolean isFull() {
+        return underWay >= MAX_UNDER_WAY;
+    }
+
+    /** Returns the payload size of the entries that are not durable yet, and so stay in memory. */
+    public long backlogBytes() {
+        return queuedBytes - writer.durableBytes();
+    }
+
+    /** Returns a counter that rises while the log thread makes progress. */
+    public long progress() {
+        return writer.progress();
     }
 
     public void writeCommit() {

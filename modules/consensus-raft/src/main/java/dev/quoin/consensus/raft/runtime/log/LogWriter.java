@@ -12,6 +12,7 @@ import dev.quoin.consensus.raft.algorithm.message.StorageAppend;
 import dev.quoin.consensus.raft.wal.LogStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,8 @@ public final class LogWriter {
     private final Meters.Histogram syncs;
     private final Meters.Histogram writes;
     private volatile long writtenBytes;
+    private volatile long durableBytes;
+    private final AtomicLong steps = new AtomicLong();
     private boolean mustSync;
     private int taken;
 
@@ -70,6 +73,7 @@ public final class LogWriter {
             log.install(work.snapshot());
         }
         append(work.entries(), state);
+        steps.incrementAndGet();
         for (Message response : work.responses()) {
             if (response instanceof PeerMessage forPeer && response.to() != ownId) {
                 forPeers.add(forPeer);
@@ -102,6 +106,8 @@ public final class LogWriter {
             return;
         }
         flush();
+        durableBytes = writtenBytes;
+        steps.incrementAndGet();
         int pieces = taken;
         taken = 0;
         mustSync = false;
@@ -110,6 +116,16 @@ public final class LogWriter {
         List<Message> report = forRaft;
         forRaft = new ArrayList<>();
         reports.written(pieces, report);
+    }
+
+    /** Returns a counter that rises with each append and each sync. Any thread. */
+    long progress() {
+        return steps.get();
+    }
+
+    /** Returns the payload size of all entries made durable since the start. Any thread. */
+    long durableBytes() {
+        return durableBytes;
     }
 
     private void flush() {

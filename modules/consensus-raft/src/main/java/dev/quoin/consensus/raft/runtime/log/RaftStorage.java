@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 /** The log and the state machine's snapshots, as the algorithm reads them. */
 public final class RaftStorage implements Storage {
     private final LogStore log;
+    private final EntryLoader loader;
     private final ConfState initial;
     private final Supplier<@Nullable Snapshot> snapshots;
 
-    public RaftStorage(LogStore log, ConfState initial, Supplier<@Nullable Snapshot> snapshots) {
+    public RaftStorage(LogStore log, EntryLoader loader, ConfState initial, Supplier<@Nullable Snapshot> snapshots) {
         this.log = log;
+        this.loader = loader;
         this.initial = initial;
         this.snapshots = snapshots;
     }
@@ -49,7 +51,12 @@ public final class RaftStorage implements Storage {
 
     @Override
     public @Nullable List<Entry> entries(long from, long to, long maxBytes) {
-        return log.entries(from, to, maxBytes);
+        return loader.entries(from, to, maxBytes);
+    }
+
+    @Override
+    public boolean hasConfChange(long from, long to) {
+        return log.hasConfChange(from, to);
     }
 
     @Override

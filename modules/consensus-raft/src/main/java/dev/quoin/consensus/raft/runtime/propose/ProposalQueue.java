@@ -3,12 +3,15 @@ package dev.quoin.consensus.raft.runtime.propose;
 import dev.quoin.api.consensus.ConsensusNode.DropListener;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.consensus.raft.algorithm.RaftNode;
-import dev.quoin.consensus.raft.algorithm.Role;
 import dev.quoin.consensus.raft.algorithm.StepResult;
+import dev.quoin.consensus.raft.algorithm.message.Entry;
+import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
+import dev.quoin.consensus.raft.algorithm.message.Propose;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.Predicate;
 
 /**
  * Commands of this member on their way into the log: all that may go are proposed together, as far as a message to the
@@ -19,7 +22,13 @@ public final class ProposalQueue {
     private static final long MAX_BYTES = 512 << 10;
 
     private final Queue<Proposal> waiting = new ArrayDeque<>();
+    private final Backlog backlog;
     private long bytes;
+
+    /** @param backlog already counts each proposal that is added */
+    public ProposalQueue(Backlog backlog) {
+        this.backlog = backlog;
+    }
 
     /**
      * A command.
@@ -48,60 +57,76 @@ public final class ProposalQueue {
         return waiting.element().offered;
     }
 
-    /** Proposes one after the other while there is room; the last one may take more than is left. */
-    public void propose(RaftNode node, long room) {
+    /** Appends to the leader's own log while there is room; the last command may take more than is left. */
+    void append(RaftNode node, long room) {
         for (long left = room; left > 0 && !waiting.isEmpty(); ) {
-            List<Proposal> group = new ArrayList<>();
-            long size = takeGroup(group, Math.min(left, MAX_BYTES));
-            left -= size;
-            bytes -= size;
-            if (node.propose(commands(group)) == StepResult.PROPOSAL_DROPPED) {
-                oneByOne(node, group);
+            List<byte[]> group = nextGroup(Math.min(left, MAX_BYTES));
+            if (node.propose(group) == StepResult.PROPOSAL_DROPPED) {
+                dropAll(Reason.LEADER_CHANGED);
+            } else {
+                left -= remove(group.size());
             }
         }
     }
 
-    /** Refuses all that wait. */
-    public void stop() {
-        waiting.forEach(proposal -> proposal.onDropped.dropped(Reason.STOPPED));
-        waiting.clear();
-        bytes = 0;
+    /** Sends commands to the leader. Returns false if the link refuses some; they stay first in the queue. */
+    boolean forward(RaftNode node, Predicate<PeerMessage> link) {
+        while (!waiting.isEmpty()) {
+            List<Entry> group =
+                    nextGroup(MAX_BYTES).stream().map(Entry::proposal).toList();
+            if (!link.test(new Propose(node.id(), node.lead(), group))) {
+                return false;
+            }
+            remove(group.size());
+        }
+        return true;
     }
 
-    private long takeGroup(List<Proposal> group, long most) {
+    void dropAll(Reason reason) {
+        while (!waiting.isEmpty()) {
+            dropFirst(reason);
+        }
+    }
+
+    /** Drops the commands that were offered before a time. */
+    void expire(long before) {
+        while (!waiting.isEmpty() && firstOffered() - before < 0) {
+            dropFirst(Reason.OVERLOADED);
+        }
+    }
+
+    private void dropFirst(Reason reason) {
+        Proposal first = waiting.remove();
+        release(1, first.command.length);
+        first.onDropped.dropped(reason);
+    }
+
+    private List<byte[]> nextGroup(long most) {
+        List<byte[]> group = new ArrayList<>();
         long size = 0;
-        do {
+        for (Proposal proposal : waiting) {
+            size += proposal.command.length;
+            if (size > most && !group.isEmpty()) {
+                break;
+            }
+            group.add(proposal.command);
+        }
+        return group;
+    }
+
+    private long remove(int count) {
+        long size = 0;
+        for (int i = 0; i < count; i++) {
             Proposal taken = waiting.remove();
             taken.onDropped.begun();
-            group.add(taken);
             size += taken.command.length;
-        } while (!waiting.isEmpty() && size + waiting.element().command.length <= most);
+        }
+        release(count, size);
         return size;
     }
 
-    private static List<byte[]> commands(List<Proposal> group) {
-        List<byte[]> commands = new ArrayList<>(group.size());
-        for (Proposal proposal : group) {
-            commands.add(proposal.command);
-        }
-        return commands;
-    }
-
-    /** All together may be too much where some of them are not. */
-    private static void oneByOne(RaftNode node, List<Proposal> group) {
-        boolean retry = group.size() > 1 && node.role() == Role.LEADER;
-        for (Proposal proposal : group) {
-            if (!retry || node.propose(proposal.command) == StepResult.PROPOSAL_DROPPED) {
-                proposal.onDropped.dropped(reason(node));
-            }
-        }
-    }
-
-    private static Reason reason(RaftNode node) {
-        if (node.lead() == 0) {
-            return Reason.NO_LEADER;
-        }
-        boolean handsOver = node.role() != Role.LEADER || node.leadTransferee() != 0;
-        return handsOver ? Reason.LEADER_CHANGED : Reason.OVERLOADED;
+    private void release(int count, long size) {
+        bytes -= size;
+        backlog.remove(count, size);
     }
 }
