@@ -1,0 +1,87 @@
+package dev.quoin.core.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreTxn;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.core.store.Tables;
+import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.rpc.LeaseCheckpointRequest;
+import dev.quoin.testkit.host.SimHost;
+import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the leader's lease timers while other threads use the leases or the store. */
+class LessorTest {
+    private final SimHost host = SimHost.alone(1);
+    private final Store store = store();
+    private final Lessor lessor = new Lessor(host, store, Duration.ofSeconds(1));
+    private final LeaseWrites writes = new LeaseWrites(lessor, 1);
+    private final List<Long> proposedRevocations = new ArrayList<>();
+
+    @BeforeEach
+    void lead() {
+        lessor.proposeThrough(new RecordingProposals());
+        lessor.leading(true);
+    }
+
+    @Test
+    void listsLeasesWhileTheyAreRenewed() {
+        int leases = 10_000;
+        StoreTxn txn = store.begin();
+        for (int id = 1; id <= leases; id++) {
+            writes.grant(txn, id, 3600);
+        }
+        commit(txn);
+        Random random = new Random(1);
+        CompletableFuture<Void> lists = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 100; i++) {
+                try (StoreView view = store.openView()) {
+                    assertThat(Lessor.list(view, lessor)).hasSize(leases);
+                }
+            }
+        });
+        while (!lists.isDone()) {
+            host.simulation().runFor(Duration.ofNanos(100));
+            lessor.renew(1 + random.nextInt(leases), ttl -> {}, error -> {});
+        }
+        lists.join();
+    }
+
+    private void commit(StoreTxn txn) {
+        txn.endRequest();
+        store.commit(txn, store.backend().appliedIndex() + 1);
+        lessor.committed();
+    }
+
+    private static Store store() {
+        MemoryBackendProvider provider = new MemoryBackendProvider();
+        return Store.open(provider.open(
+                provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL)));
+    }
+
+    /** Records revocations without applying them. */
+    private final class RecordingProposals implements LeaseProposals {
+        @Override
+        public void revoke(List<Ended> leases) {
+            leases.forEach(lease -> proposedRevocations.add(lease.id()));
+        }
+
+        @Override
+        public void checkpoint(LeaseCheckpointRequest request, Consumer<@Nullable EtcdError> done) {
+            throw new AssertionError("no test runs long enough for a checkpoint");
+        }
+    }
+}
