@@ -49,6 +49,17 @@ public final class LeaseTable {
         txn.delete(Tables.LEASE, Keys.ofLong(id));
     }
 
+    /** Returns the number of leases, by a scan. */
+    static int count(ReadView view) {
+        int count = 0;
+        try (Cursor rows = view.cursor(Tables.LEASE, null, null)) {
+            for (boolean on = rows.first(); on; on = rows.next()) {
+                count++;
+            }
+        }
+        return count;
+    }
+
     /** Visits all leases, in the order of their ids. */
     public static void forEach(ReadView view, Consumer<Row> visitor) {
         try (Cursor rows = view.cursor(Tables.LEASE, null, null)) {

@@ -10,7 +10,6 @@ import dev.quoin.protocol.rpc.LeaseCheckpoint;
 import dev.quoin.protocol.rpc.LeaseCheckpointRequest;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -202,18 +201,14 @@ public final class Lessor implements AutoCloseable {
         return lease == null ? -1 : Math.max(0, Math.floorDiv(lease.endsAt() - now(), Pace.SECOND));
     }
 
-    /** The ids of all leases, those that end first in front. */
-    public static List<Long> list(StoreView view, Lessor lessor) {
-        List<LeaseTable.Row> rows = new ArrayList<>();
-        LeaseTable.forEach(view.backend(), rows::add);
-        rows.sort(Comparator.comparingLong(lessor::endOf));
-        return rows.stream().map(LeaseTable.Row::id).toList();
-    }
-
-    private long endOf(LeaseTable.Row row) {
-        PrimaryLessor current = primary;
-        TimedLease timed = current == null ? null : current.known(row.id());
-        return timed == null ? now() + row.secondsLeft() * Pace.SECOND : timed.endsAt();
+    /** Returns the IDs of all leases, the first to expire first. Scans the lease table. */
+    public static long[] list(StoreView view, Lessor lessor) {
+        PrimaryLessor current = lessor.primary;
+        long now = lessor.now();
+        return ExpiryOrder.of(view.backend(), row -> {
+            TimedLease timed = current == null ? null : current.known(row.id());
+            return timed == null ? row.secondsLeft() * Pace.SECOND : timed.endsAt() - now;
+        });
     }
 
     private long now() {

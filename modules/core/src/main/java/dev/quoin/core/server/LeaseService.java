@@ -29,7 +29,7 @@ import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.LeaseStatus;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 
@@ -116,14 +116,14 @@ public final class LeaseService {
 
     private void leases(Call call, Caller caller, ByteBuffer request) {
         StoreView view = views.current(call.loop());
-        List<Long> ids = Lessor.list(view, lessor);
+        long[] ids = Lessor.list(view, lessor);
         if (authorizer.areNeeded()) {
             Access access = authorizer.authentication().access(call);
-            ids.forEach(id -> RequestRules.keysOfLease(access, id, authorizer.keysOfLease(call)));
+            Arrays.stream(ids).forEach(id -> RequestRules.keysOfLease(access, id, authorizer.keysOfLease(call)));
         }
         LeaseLeasesResponse.Builder response =
                 LeaseLeasesResponse.newBuilder().setHeader(headers.message(view.revision()));
-        ids.forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
+        Arrays.stream(ids).forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
         Answers.send(call, response.build());
     }
 
