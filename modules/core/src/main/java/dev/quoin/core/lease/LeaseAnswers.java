@@ -7,6 +7,7 @@ import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.peer.LeaderCalls;
@@ -120,15 +121,23 @@ public final class LeaseAnswers {
         return response.build();
     }
 
-    /** Answers, unless leadership was lost meanwhile: a leader's answer holds only as long as it leads. */
+    /**
+     * Responds as the leader. Waits if the leases are not taken over yet, starts again if they were taken over again
+     * meanwhile, and fails if leadership is lost.
+     */
     private <T> void stillLeading(Here<T> here, Completion<T> done) {
+        PrimaryLessor primary = lessor.primary();
+        if (primary == null) {
+            awaitTakeOver(here, done);
+            return;
+        }
         Completion<T> checked = new Completion<>() {
             @Override
             public void done(T response) {
-                if (lessor.isLeading()) {
+                if (primary.equals(lessor.primary())) {
                     done.done(response);
                 } else {
-                    done.failed(notLeading());
+                    stillLeading(here, done);
                 }
             }
 
@@ -141,6 +150,21 @@ public final class LeaseAnswers {
             here.answer(checked);
         } catch (InvalidProtocolBufferException e) {
             done.failed(new ClusterException(Reason.REJECTED, "not a request about a lease", e));
+        }
+    }
+
+    private <T> void awaitTakeOver(Here<T> here, Completion<T> done) {
+        Runnable resume = () -> {
+            try {
+                stillLeading(here, done);
+            } catch (StorageException e) {
+                done.failed(new ClusterException(Reason.OVERLOADED, "cannot read the lease", e));
+            }
+        };
+        if (!lessor.isLeading()) {
+            done.failed(notLeading());
+        } else if (!lessor.deferUntilTakeOver(resume)) {
+            done.failed(new ClusterException(Reason.OVERLOADED, "too many requests wait for the lease take-over"));
         }
     }
 

@@ -19,14 +19,17 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clock of the leases, which runs on the leader only: it knows the expiry of each, has those that have ended
- * revoked through the log, and has noted what is left of those that live long. A new leader takes all leases over in
- * the background, some at a time, with their time begun anew or with what was noted of it, and an election timeout
- * more; until one is taken over it does not end, and one that is asked for is taken over at once. Renewing may be done
- * by any thread.
+ * Times the leases on the leader, proposes their revocation when they expire, and checkpoints long ones. Any thread may
+ * renew a lease.
+ *
+ * <p>A new leader takes the leases over only after a read barrier, when its store has everything that earlier leaders
+ * acknowledged. Before that, the store may lack a lease, which would never expire, or hold a checkpoint that a renewal
+ * has cleared, which would end the lease early. The take-over runs in the background, in steps. Each lease gets its TTL
+ * or its checkpointed time, plus one election timeout. A lease that a client asks for is taken over at once.
  */
 public final class Lessor implements AutoCloseable {
     private static final int INBOX = 1 << 16;
+    private static final int MAX_DEFERRED = 1 << 16;
 
     private final Host host;
     private final Store store;
@@ -38,9 +41,25 @@ public final class Lessor implements AutoCloseable {
     /** Ended by that batch, and to be seen in the store still. */
     private final List<Long> gone = new ArrayList<>();
 
+    private volatile Barrier barrier = (passed, refused) -> passed.run();
+    /** Written under this object's lock. */
+    private volatile boolean leading;
+    /** Null on a follower, and on a leader until its barrier has passed. Written under this object's lock. */
     private volatile @Nullable PrimaryLessor primary;
+    /** Counts restarts, so that the barrier of an earlier one has no effect. Guarded by this object's lock. */
+    private long epoch;
+    /** Requests that wait for the take-over. Guarded by this object's lock. */
+    private final List<Runnable> deferred = new ArrayList<>();
+
     private final LeaseCounts counts = new LeaseCounts();
     private final Meters.Histogram ttls;
+
+    /** Waits until the store has everything that any member acknowledged before the call. */
+    @FunctionalInterface
+    public interface Barrier {
+        /** Calls one of the callbacks, on any thread. Must not block. */
+        void await(Runnable passed, Consumer<EtcdError> refused);
+    }
 
     /**
      * Starts the agent.
@@ -64,30 +83,114 @@ public final class Lessor implements AutoCloseable {
         proposals = way;
     }
 
+    /** Sets the barrier that precedes each take-over. Required unless the store never lags behind the log. */
+    public void catchUpThrough(Barrier readBarrier) {
+        barrier = readBarrier;
+    }
+
     /** Leadership was won or lost; one thread at a time. Never blocks, however many leases there are. */
     public void leading(boolean now) {
-        PrimaryLessor before = primary;
-        if (now == (before != null)) {
-            return;
+        synchronized (this) {
+            if (now == leading) {
+                return;
+            }
+            leading = now;
+        }
+        restart();
+    }
+
+    /** Takes the leases over again, if this member leads, after a snapshot replaced the store. Apply thread only. */
+    public void storeReplaced() {
+        restart();
+    }
+
+    private void restart() {
+        PrimaryLessor before;
+        long started;
+        synchronized (this) {
+            before = primary;
+            primary = null;
+            started = ++epoch;
         }
         if (before != null) {
-            // In this order: renewals that wait are answered when the primary ends, and must see that it has ended.
-            primary = null;
+            // Ending it completes late renewals, which must see that it is no longer the primary.
             before.end();
-        } else {
-            LeaseProposals way = Objects.requireNonNull(proposals, "the log is not open");
-            PrimaryLessor begun = new PrimaryLessor(host, store, way, agent, extendNanos, counts);
-            primary = begun;
-            // Later where the agent is far behind: a lease lives a little longer then, never shorter.
-            if (!agent.offer(begun::begin)) {
-                agent.schedule(Pace.TICK, begun::begin);
-            }
+        }
+        releaseDeferred();
+        awaitBarrier(started);
+    }
+
+    private void awaitBarrier(long started) {
+        if (isCurrent(started)) {
+            barrier.await(() -> takeOver(started), error -> {
+                if (error != EtcdError.STOPPED) {
+                    agent.schedule(Pace.TICK, () -> awaitBarrier(started));
+                }
+            });
         }
     }
 
-    /** Whether this member answers for leases. */
+    private synchronized boolean isCurrent(long started) {
+        return leading && started == epoch;
+    }
+
+    private void takeOver(long started) {
+        LeaseProposals way = Objects.requireNonNull(proposals, "the log is not open");
+        PrimaryLessor begun = new PrimaryLessor(host, store, way, agent, extendNanos, counts);
+        synchronized (this) {
+            if (!isCurrent(started)) {
+                return;
+            }
+            primary = begun;
+        }
+        post(begun::begin);
+        releaseDeferred();
+    }
+
+    /**
+     * Runs a task on the agent after the take-over has begun or leadership is lost.
+     *
+     * @return false if too many tasks wait; the task does not run then
+     */
+    boolean deferUntilTakeOver(Runnable task) {
+        synchronized (this) {
+            if (deferred.size() >= MAX_DEFERRED) {
+                return false;
+            }
+            deferred.add(task);
+        }
+        releaseDeferred();
+        return true;
+    }
+
+    private void releaseDeferred() {
+        List<Runnable> released;
+        synchronized (this) {
+            if (deferred.isEmpty() || (leading && primary == null)) {
+                return;
+            }
+            released = List.copyOf(deferred);
+            deferred.clear();
+        }
+        post(() -> released.forEach(Runnable::run));
+    }
+
+    private void post(Runnable task) {
+        if (!agent.offer(task)) {
+            // The inbox is full. A delay can only make leases live longer.
+            agent.schedule(Pace.TICK, task);
+        }
+    }
+
+    /** Returns true if this member is the leader, even if it has not taken the leases over yet. */
     public boolean isLeading() {
-        return primary != null;
+        return leading;
+    }
+
+    /** Returns the current take-over, or null. A response is valid only if this did not change while it was made. */
+    @Nullable
+    PrimaryLessor primary() {
+        return primary;
     }
 
     /** How many leases it has taken over, or has seen granted, since it leads. */

@@ -95,6 +95,7 @@ final class AppliedEvents implements ApplyListener {
 
     @Override
     public void stateReplaced() {
+        storage.lessor.storeReplaced();
         storage.watches.storeReplaced();
         storage.compactor.storeReplaced();
         storage.hashes.storeReplaced();

@@ -1,6 +1,7 @@
 package dev.quoin.core.node;
 
 import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
@@ -120,6 +121,7 @@ final class ConsensusParts {
         events.proposer(proposer);
         reads = parts.add(new LinearizableReads(consensus, confirmed, host, timeout));
         storage.lessor.proposeThrough(new LeaseProposer(reads, proposer, storage.auth.authentication::root));
+        storage.lessor.catchUpThrough((passed, refused) -> reads.barrier(Priority.URGENT, passed, refused));
         renewals = options.leases().fastKeepAlive()
                 ? parts.add(LinearizableReads.ofLeader(consensus, host, timeout))
                 : reads;

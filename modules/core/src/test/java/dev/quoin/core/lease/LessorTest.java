@@ -60,6 +60,50 @@ class LessorTest {
         lists.join();
     }
 
+    @Test
+    void expiresLeasesOfReplacedStore() {
+        runSeconds(1);
+        StoreTxn txn = store.begin();
+        LeaseTable.put(txn.tables(), new LeaseTable.Row(7, 2, 0));
+        commit(txn);
+        lessor.storeReplaced();
+        runSeconds(4);
+        assertThat(proposedRevocations).containsExactly(7L);
+    }
+
+    @Test
+    void repeatsRefusedBarrierAndIgnoresBarrierOfEarlierElection() {
+        List<Runnable> passes = new ArrayList<>();
+        List<Consumer<EtcdError>> refusals = new ArrayList<>();
+        lessor.catchUpThrough((passed, refused) -> {
+            passes.add(passed);
+            refusals.add(refused);
+        });
+        grant(7, 60);
+        for (int election = 0; election < 2; election++) {
+            lessor.leading(false);
+            lessor.leading(true);
+        }
+        passes.getFirst().run();
+        refusals.getLast().accept(EtcdError.TIMEOUT);
+        runSeconds(1);
+        assertThat(lessor.knows(7)).isFalse();
+        assertThat(passes).hasSize(3);
+        passes.getLast().run();
+        runSeconds(1);
+        assertThat(lessor.knows(7)).isTrue();
+    }
+
+    private void grant(long id, long ttl) {
+        StoreTxn txn = store.begin();
+        writes.grant(txn, id, ttl);
+        commit(txn);
+    }
+
+    private void runSeconds(long seconds) {
+        host.simulation().runFor(Duration.ofSeconds(seconds));
+    }
+
     private void commit(StoreTxn txn) {
         txn.endRequest();
         store.commit(txn, store.backend().appliedIndex() + 1);
