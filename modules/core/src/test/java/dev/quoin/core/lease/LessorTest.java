@@ -94,6 +94,36 @@ class LessorTest {
         assertThat(lessor.knows(7)).isTrue();
     }
 
+    @Test
+    void keepsOtherLeasesDuringSlowRevocation() {
+        grant(7, 60);
+        grant(8, 5);
+        StoreTxn txn = store.begin();
+        writes.revoke(txn, 7);
+        // Renewals that need the apply thread cannot complete meanwhile.
+        runSeconds(20);
+        commit(txn);
+        runSeconds(1);
+        List<Object> responses = new ArrayList<>();
+        lessor.renew(8, responses::add, responses::add);
+        assertThat(responses).containsExactly(5L);
+        assertThat(proposedRevocations).isEmpty();
+        runSeconds(6);
+        assertThat(proposedRevocations).containsExactly(8L);
+    }
+
+    @Test
+    void proposesSlowRevocationOnce() {
+        grant(7, 2);
+        runSeconds(3);
+        StoreTxn txn = store.begin();
+        writes.revoke(txn, 7);
+        runSeconds(20);
+        commit(txn);
+        runSeconds(5);
+        assertThat(proposedRevocations).containsExactly(7L);
+    }
+
     private void grant(long id, long ttl) {
         StoreTxn txn = store.begin();
         writes.grant(txn, id, ttl);
