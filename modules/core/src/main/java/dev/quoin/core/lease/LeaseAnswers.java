@@ -57,14 +57,25 @@ public final class LeaseAnswers {
 
     /** Answers members that do not lead. */
     public void register(PeerHub peers) {
-        peers.answer(
-                RENEW,
-                (request, answer) ->
-                        asLeader(answer, done -> renewHere(LeaseKeepAliveRequest.parseFrom(request), done)));
+        peers.answer(RENEW, this::renewForPeer);
         peers.answer(
                 TIME_TO_LIVE,
-                (request, answer) ->
-                        asLeader(answer, done -> done.done(lookHere(LeaseTimeToLiveRequest.parseFrom(request)))));
+                (request, answer) -> asLeader(
+                        reads, answer, done -> done.done(lookHere(LeaseTimeToLiveRequest.parseFrom(request)))));
+    }
+
+    private void renewForPeer(byte[] message, Completion<byte[]> answer) {
+        try {
+            LeaseKeepAliveRequest request = LeaseKeepAliveRequest.parseFrom(message);
+            asLeader(barrierFor(request), answer, done -> renewHere(request, done));
+        } catch (InvalidProtocolBufferException e) {
+            answer.failed(new ClusterException(Reason.REJECTED, "not a request about a lease", e));
+        }
+    }
+
+    /** The renewal of a known lease does not wait for the apply thread, which may be busy for longer than the TTL. */
+    private LinearizableReads barrierFor(LeaseKeepAliveRequest request) {
+        return lessor.knows(request.getID()) ? renewals : reads;
     }
 
     /** Begins a lease's time anew; on the call's loop. */
@@ -74,8 +85,7 @@ public final class LeaseAnswers {
         leader.ask(
                 call,
                 new OnLeader.Question<>(RENEW, request::toByteArray, LeaseKeepAliveResponse::parseFrom),
-                done -> (lessor.knows(request.getID()) ? renewals : reads)
-                        .begin(call, () -> stillLeading(here -> renewHere(request, here), done)),
+                done -> barrierFor(request).begin(call, () -> stillLeading(here -> renewHere(request, here), done)),
                 answer -> renewed.accept(answer.toBuilder()
                         .setHeader(headers.message(revision))
                         .build()
@@ -168,12 +178,12 @@ public final class LeaseAnswers {
         }
     }
 
-    private void asLeader(Completion<byte[]> answer, Here<MessageLite> here) {
+    private void asLeader(LinearizableReads barrier, Completion<byte[]> answer, Here<MessageLite> here) {
         if (!lessor.isLeading()) {
             answer.failed(notLeading());
             return;
         }
-        reads.barrier(
+        barrier.barrier(
                 Priority.NORMAL, () -> stillLeading(here, encoding(answer)), error -> answer.failed(failure(error)));
     }
 

@@ -31,7 +31,7 @@ public final class Lessor implements AutoCloseable {
     private static final int INBOX = 1 << 16;
     private static final int MAX_DEFERRED = 1 << 16;
 
-    private final Host host;
+    private final LeaseClock clock;
     private final Store store;
     private volatile @Nullable LeaseProposals proposals;
     private final long extendNanos;
@@ -67,7 +67,7 @@ public final class Lessor implements AutoCloseable {
      * @param extend by how much leases live longer when leadership changes
      */
     public Lessor(Host host, Store store, Duration extend) {
-        this.host = host;
+        this.clock = new LeaseClock(host.clock());
         this.store = store;
         this.extendNanos = extend.toNanos();
         this.ttls = host.meters()
@@ -136,7 +136,7 @@ public final class Lessor implements AutoCloseable {
 
     private void takeOver(long started) {
         LeaseProposals way = Objects.requireNonNull(proposals, "the log is not open");
-        PrimaryLessor begun = new PrimaryLessor(host, store, way, agent, extendNanos, counts);
+        PrimaryLessor begun = new PrimaryLessor(clock, store, way, agent, extendNanos, counts);
         synchronized (this) {
             if (!isCurrent(started)) {
                 return;
@@ -217,6 +217,7 @@ public final class Lessor implements AutoCloseable {
      * find one that has ended and give it its whole time again.
      */
     public void committed() {
+        clock.batchCommitted();
         if (fresh.isEmpty() && gone.isEmpty()) {
             return;
         }
@@ -229,8 +230,17 @@ public final class Lessor implements AutoCloseable {
         fresh.clear();
     }
 
-    /** A lease is no more; by the apply thread. */
+    /**
+     * Announces work that may keep the apply thread busy for long. Leases age by at most half a second from now until
+     * {@link #committed}. Apply thread only.
+     */
+    public void applying() {
+        clock.batchStarted();
+    }
+
+    /** Records a revocation in the current batch. The apply thread calls this before it deletes the lease's keys. */
     void revoked(long id) {
+        applying();
         counts.revoked.increment();
         fresh.remove(id);
         gone.add(id);
@@ -315,7 +325,7 @@ public final class Lessor implements AutoCloseable {
     }
 
     private long now() {
-        return host.clock().nanoTime();
+        return clock.now();
     }
 
     @Override

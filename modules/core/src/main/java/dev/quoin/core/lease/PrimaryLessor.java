@@ -1,7 +1,6 @@
 package dev.quoin.core.lease;
 
 import dev.quoin.api.host.Agent;
-import dev.quoin.api.host.Host;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ final class PrimaryLessor {
     /** A revocation that was lost is proposed again after this. */
     private static final long RETRY = 3 * Pace.SECOND;
 
-    private final Host host;
+    private final LeaseClock clock;
     private final Store store;
     private final LeaseProposals proposals;
     private final Agent agent;
@@ -45,8 +44,14 @@ final class PrimaryLessor {
      * @param extendNanos by how much leases that are taken over live longer, since nobody could renew them during the
      *     election
      */
-    PrimaryLessor(Host host, Store store, LeaseProposals proposals, Agent agent, long extendNanos, LeaseCounts counts) {
-        this.host = host;
+    PrimaryLessor(
+            LeaseClock clock,
+            Store store,
+            LeaseProposals proposals,
+            Agent agent,
+            long extendNanos,
+            LeaseCounts counts) {
+        this.clock = clock;
         this.store = store;
         this.proposals = proposals;
         this.agent = agent;
@@ -230,6 +235,6 @@ final class PrimaryLessor {
     }
 
     private long now() {
-        return host.clock().nanoTime();
+        return clock.now();
     }
 }
