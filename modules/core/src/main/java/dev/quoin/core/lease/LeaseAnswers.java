@@ -1,21 +1,19 @@
 package dev.quoin.core.lease;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.answer.Answers;
 import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.peer.LeaderCalls;
 import dev.quoin.core.peer.OnLeader;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.read.LocalState;
-import dev.quoin.core.store.LeaseKeys;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.error.EtcdError;
@@ -39,6 +37,7 @@ public final class LeaseAnswers {
     private final Store store;
     private final ResponseHeaders headers;
     private final OnLeader leader;
+    private final LeaseScans scans;
 
     /**
      * @param renewals are for leases that this member knows; of others it can only say whether they are once all is
@@ -53,23 +52,38 @@ public final class LeaseAnswers {
         this.store = state.store();
         this.headers = state.headers();
         this.leader = new OnLeader(leader, lessor::isLeading);
+        this.scans = new LeaseScans(state, lessor);
     }
 
     /** Answers members that do not lead. */
     public void register(PeerHub peers) {
         peers.answer(RENEW, this::renewForPeer);
-        peers.answer(
-                TIME_TO_LIVE,
-                (request, answer) -> asLeader(
-                        reads, answer, done -> done.done(lookHere(LeaseTimeToLiveRequest.parseFrom(request)))));
+        peers.answer(TIME_TO_LIVE, this::timeToLiveForPeer);
+    }
+
+    private void timeToLiveForPeer(byte[] message, Completion<byte[]> answer) {
+        try {
+            LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.parseFrom(message);
+            Completion<LeaseTimeToLiveResponse> reply = replying(answer, time -> {
+                if (request.getKeys() && time.getTTL() >= 0) {
+                    scans.answerWithKeys(time, answer);
+                } else {
+                    answer.done(time.toByteArray());
+                }
+            });
+            asLeader(reads, reply, done -> done.done(lookHere(request.getID())));
+        } catch (InvalidProtocolBufferException e) {
+            answer.failed(undecodable(e));
+        }
     }
 
     private void renewForPeer(byte[] message, Completion<byte[]> answer) {
         try {
             LeaseKeepAliveRequest request = LeaseKeepAliveRequest.parseFrom(message);
-            asLeader(barrierFor(request), answer, done -> renewHere(request, done));
+            Completion<LeaseKeepAliveResponse> reply = replying(answer, renewed -> answer.done(renewed.toByteArray()));
+            asLeader(barrierFor(request), reply, done -> renewHere(request, done));
         } catch (InvalidProtocolBufferException e) {
-            answer.failed(new ClusterException(Reason.REJECTED, "not a request about a lease", e));
+            answer.failed(undecodable(e));
         }
     }
 
@@ -92,12 +106,32 @@ public final class LeaseAnswers {
                         .toByteArray()));
     }
 
-    /** What is left of a lease, and which keys hang on it; on the call's loop. */
-    public void timeToLive(Call call, LeaseTimeToLiveRequest request, Consumer<LeaseTimeToLiveResponse> looked) {
+    /** Responds with the remaining time of a lease. Runs on the call's event loop. */
+    public void timeToLive(Call call, long id) {
+        askTime(call, id, time -> Answers.send(call, time));
+    }
+
+    /**
+     * Responds with the remaining time and the keys of a lease. Runs on the call's event loop. Only the time comes from
+     * the leader. The keys are a linearizable read of this member's store, so no large message passes between members.
+     */
+    public void timeToLiveWithKeys(Call call, long id, LeaseScans.Permission permission) {
+        askTime(call, id, time -> {
+            if (time.getTTL() < 0) {
+                Answers.send(call, time);
+            } else {
+                call.loop().execute(() -> reads.begin(call, () -> scans.sendWithKeys(call, time, permission)));
+            }
+        });
+    }
+
+    private void askTime(Call call, long id, Consumer<LeaseTimeToLiveResponse> looked) {
+        LeaseTimeToLiveRequest request =
+                LeaseTimeToLiveRequest.newBuilder().setID(id).build();
         leader.ask(
                 call,
                 new OnLeader.Question<>(TIME_TO_LIVE, request::toByteArray, LeaseTimeToLiveResponse::parseFrom),
-                done -> reads.begin(call, () -> stillLeading(here -> here.done(lookHere(request)), done)),
+                done -> reads.begin(call, () -> stillLeading(here -> here.done(lookHere(id)), done)),
                 answer -> looked.accept(answer.toBuilder()
                         .setHeader(headers.message(store.revision()))
                         .build()));
@@ -113,20 +147,17 @@ public final class LeaseAnswers {
                 error -> done.failed(failure(error)));
     }
 
-    private LeaseTimeToLiveResponse lookHere(LeaseTimeToLiveRequest request) {
+    private LeaseTimeToLiveResponse lookHere(long id) {
         LeaseTimeToLiveResponse.Builder response =
-                LeaseTimeToLiveResponse.newBuilder().setID(request.getID());
+                LeaseTimeToLiveResponse.newBuilder().setID(id);
         try (StoreView view = store.openView()) {
-            LeaseTable.Row row = LeaseTable.find(view.backend(), request.getID());
+            LeaseTable.Row row = LeaseTable.find(view.backend(), id);
             long left = row == null ? -1 : lessor.secondsLeft(row.id());
             if (row == null || left < 0) {
                 // Told only once the revocation is applied: who hears it finds neither the lease nor its keys.
                 return response.setTTL(-1).build();
             }
             response.setTTL(left).setGrantedTTL(row.ttlSeconds());
-            if (request.getKeys()) {
-                LeaseKeys.of(view.backend(), row.id()).forEach(key -> response.addKeys(ByteString.copyFrom(key)));
-            }
         }
         return response.build();
     }
@@ -156,11 +187,7 @@ public final class LeaseAnswers {
                 done.failed(cause);
             }
         };
-        try {
-            here.answer(checked);
-        } catch (InvalidProtocolBufferException e) {
-            done.failed(new ClusterException(Reason.REJECTED, "not a request about a lease", e));
-        }
+        here.answer(checked);
     }
 
     private <T> void awaitTakeOver(Here<T> here, Completion<T> done) {
@@ -178,21 +205,20 @@ public final class LeaseAnswers {
         }
     }
 
-    private void asLeader(LinearizableReads barrier, Completion<byte[]> answer, Here<MessageLite> here) {
+    private <T> void asLeader(LinearizableReads barrier, Completion<T> reply, Here<T> here) {
         if (!lessor.isLeading()) {
-            answer.failed(notLeading());
+            reply.failed(notLeading());
             return;
         }
-        barrier.barrier(
-                Priority.NORMAL, () -> stillLeading(here, encoding(answer)), error -> answer.failed(failure(error)));
+        barrier.barrier(Priority.NORMAL, () -> stillLeading(here, reply), error -> reply.failed(failure(error)));
     }
 
-    /** Takes a message for another member, to which it goes as bytes. */
-    private static Completion<MessageLite> encoding(Completion<byte[]> answer) {
+    /** Returns a completion that passes a response to {@code send}, and a failure to the peer. */
+    private static <T> Completion<T> replying(Completion<byte[]> answer, Consumer<T> send) {
         return new Completion<>() {
             @Override
-            public void done(MessageLite response) {
-                answer.done(response.toByteArray());
+            public void done(T response) {
+                send.accept(response);
             }
 
             @Override
@@ -214,12 +240,16 @@ public final class LeaseAnswers {
         return new ClusterException(reason, error.text());
     }
 
+    private static ClusterException undecodable(InvalidProtocolBufferException cause) {
+        return new ClusterException(Reason.REJECTED, "not a request about a lease", cause);
+    }
+
     private static ClusterException notLeading() {
         return new ClusterException(Reason.LEADER_CHANGED, "this member does not lead");
     }
 
     /** An answer from this member's own state. */
     private interface Here<T> {
-        void answer(Completion<T> done) throws InvalidProtocolBufferException;
+        void answer(Completion<T> done);
     }
 }

@@ -3,6 +3,7 @@ package dev.quoin.core.lease;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
+import dev.quoin.core.read.Readers;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.error.EtcdError;
@@ -36,6 +37,7 @@ public final class Lessor implements AutoCloseable {
     private volatile @Nullable LeaseProposals proposals;
     private final long extendNanos;
     private final Agent agent;
+    private final Readers reader;
     /** Granted by the batch that is being applied, not yet to be seen in the store; the apply thread's alone. */
     private final Map<Long, LeaseTable.Row> fresh = new LinkedHashMap<>();
     /** Ended by that batch, and to be seen in the store still. */
@@ -76,6 +78,7 @@ public final class Lessor implements AutoCloseable {
                         "Bucketed histogram of lease TTLs.",
                         Meters.exponential(1, 2, 24));
         this.agent = host.startAgent("lease", INBOX, () -> {});
+        this.reader = new Readers(host, "lease-reader", 1);
     }
 
     /** From now on the way to the log is known; before leadership is won. */
@@ -199,6 +202,11 @@ public final class Lessor implements AutoCloseable {
         return current == null ? 0 : current.count();
     }
 
+    /** Returns the thread for long scans. It is not the agent, so that a scan does not delay expiry. */
+    Readers reader() {
+        return reader;
+    }
+
     /** What has happened to leases here. */
     public LeaseCounts counts() {
         return counts;
@@ -315,7 +323,7 @@ public final class Lessor implements AutoCloseable {
     }
 
     /** Returns the IDs of all leases, the first to expire first. Scans the lease table. */
-    public static long[] list(StoreView view, Lessor lessor) {
+    static long[] list(StoreView view, Lessor lessor) {
         PrimaryLessor current = lessor.primary;
         long now = lessor.now();
         return ExpiryOrder.of(view.backend(), row -> {
@@ -330,6 +338,7 @@ public final class Lessor implements AutoCloseable {
 
     @Override
     public void close() {
+        reader.close();
         agent.close();
     }
 }

@@ -6,30 +6,25 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.answer.Answers;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.answer.RequestException;
-import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.auth.rules.Access;
 import dev.quoin.core.auth.rules.KeysOfLease;
 import dev.quoin.core.auth.rules.RequestRules;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.lease.LeaseAnswers;
+import dev.quoin.core.lease.LeaseScans;
 import dev.quoin.core.lease.Lessor;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.read.LocalState;
-import dev.quoin.core.read.LoopViews;
-import dev.quoin.core.store.StoreView;
 import dev.quoin.core.upkeep.Quota;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseKeepAliveRequest;
-import dev.quoin.protocol.rpc.LeaseLeasesResponse;
 import dev.quoin.protocol.rpc.LeaseRevokeRequest;
-import dev.quoin.protocol.rpc.LeaseStatus;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 
@@ -37,21 +32,17 @@ import java.util.random.RandomGenerator;
 public final class LeaseService {
     private final Proposer proposer;
     private final Quota quota;
-    private final LoopViews views;
     private final LeaseAnswers times;
-    private final Lessor lessor;
-    private final ResponseHeaders headers;
+    private final LeaseScans scans;
     private final RandomGenerator random;
     private final Authorizer authorizer;
 
     public LeaseService(LocalState state, WritePath writes, LeaseAnswers times, Lessor lessor, RandomGenerator random) {
-        this.views = state.views();
-        this.headers = state.headers();
         this.quota = writes.quota();
         this.authorizer = writes.authorizer();
         this.proposer = writes.proposer();
         this.times = times;
-        this.lessor = lessor;
+        this.scans = new LeaseScans(state, lessor);
         this.random = random;
     }
 
@@ -98,33 +89,52 @@ public final class LeaseService {
 
     private void timeToLive(Call call, Caller caller, ByteBuffer message) {
         LeaseTimeToLiveRequest request = Decoding.parse(() -> LeaseTimeToLiveRequest.parseFrom(message));
-        Access access = authorizer.authentication().access(caller);
-        if (!request.getKeys() || !authorizer.areNeeded()) {
-            times.timeToLive(call, request, response -> Answers.send(call, response));
+        if (!request.getKeys()) {
+            times.timeToLive(call, request.getID());
             return;
         }
-        RequestRules.keysOfLease(access, request.getID(), authorizer.keysOfLease(call));
-        long revision = authorizer.authentication().revision();
-        times.timeToLive(call, request, response -> {
-            if (authorizer.authentication().revision() == revision) {
-                Answers.send(call, response);
-            } else {
-                Answers.fail(call, EtcdError.AUTH_OLD_REVISION);
-            }
-        });
+        KeyPermission permission = new KeyPermission(caller);
+        permission.requireUser();
+        times.timeToLiveWithKeys(call, request.getID(), permission);
     }
 
     private void leases(Call call, Caller caller, ByteBuffer request) {
-        StoreView view = views.current(call.loop());
-        long[] ids = Lessor.list(view, lessor);
-        if (authorizer.areNeeded()) {
-            Access access = authorizer.authentication().access(call);
-            Arrays.stream(ids).forEach(id -> RequestRules.keysOfLease(access, id, authorizer.keysOfLease(call)));
+        scans.list(call, new KeyPermission(caller));
+    }
+
+    /** The caller's permission to read keys, under the rules in force when the request arrived. */
+    private final class KeyPermission implements LeaseScans.Permission {
+        private final boolean authEnabled = authorizer.areNeeded();
+        private final long authRevision = authorizer.authentication().revision();
+        private final Access access;
+
+        KeyPermission(Caller caller) {
+            access = authorizer.authentication().access(caller);
         }
-        LeaseLeasesResponse.Builder response =
-                LeaseLeasesResponse.newBuilder().setHeader(headers.message(view.revision()));
-        Arrays.stream(ids).forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
-        Answers.send(call, response.build());
+
+        void requireUser() {
+            if (isRestricted()) {
+                access.requireUser();
+            }
+        }
+
+        @Override
+        public boolean isRestricted() {
+            return !access.isAdmin();
+        }
+
+        @Override
+        public void requireRead(byte[] key) {
+            access.requireRead(key);
+        }
+
+        @Override
+        public void requireValid() {
+            requireUser();
+            if (authEnabled && authorizer.authentication().revision() != authRevision) {
+                throw new RequestException(EtcdError.AUTH_OLD_REVISION);
+            }
+        }
     }
 
     /**

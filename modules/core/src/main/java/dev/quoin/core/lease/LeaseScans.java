@@ -1,0 +1,223 @@
+package dev.quoin.core.lease;
+
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.api.peer.Completion;
+import dev.quoin.api.storage.StorageException;
+import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.RequestException;
+import dev.quoin.core.answer.ResponseHeaders;
+import dev.quoin.core.read.LocalState;
+import dev.quoin.core.read.Readers;
+import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.core.wire.Wire;
+import dev.quoin.core.wire.WireBuffer;
+import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.rpc.LeaseLeasesResponse;
+import dev.quoin.protocol.rpc.LeaseStatus;
+import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Builds the responses that grow with the data: the list of leases, and the keys of a lease.
+ *
+ * <p>One reader thread builds them, one at a time, so that concurrent requests do not add up on the heap. Responses to
+ * clients are encoded into the transport's memory, which has its own limit.
+ */
+public final class LeaseScans {
+    /** An event loop lists the keys of a lease itself if they take no more than this in the response. */
+    private static final int MAX_LOOP_BYTES = 8 << 10;
+    /** A response to a peer is one array on the heap. */
+    private static final int MAX_PEER_BYTES = 8 << 20;
+
+    private static final int CHUNK_BYTES = 240 << 10;
+
+    private final Store store;
+    private final ResponseHeaders headers;
+    private final Lessor lessor;
+    private final Readers reader;
+
+    /** Decides whether a caller may see a response. Its methods throw {@link RequestException} to refuse. */
+    public interface Permission {
+        /** Returns false if the caller may read every key. */
+        boolean isRestricted();
+
+        /** Checks one key. */
+        void requireRead(byte[] key);
+
+        /** Makes the last check before a response is sent. */
+        void requireValid();
+    }
+
+    public LeaseScans(LocalState state, Lessor lessor) {
+        this.store = state.store();
+        this.headers = state.headers();
+        this.lessor = lessor;
+        this.reader = lessor.reader();
+    }
+
+    /** Responds with all leases, the first to expire first. The caller must be allowed to read all leased keys. */
+    public void list(Call call, Permission permission) {
+        onReader(call, view -> {
+            if (permission.isRestricted()) {
+                LeaseTable.forEachLeasedKey(view.backend(), key -> {
+                    requireWanted(call);
+                    permission.requireRead(key);
+                    return true;
+                });
+            }
+            long[] ids = Lessor.list(view, lessor);
+            if (ids.length > 0) {
+                permission.requireValid();
+            }
+            Response response = new Response(call);
+            response.buffer.message(LeaseLeasesResponse.HEADER_FIELD_NUMBER, headers.encode(view.revision()));
+            for (long id : ids) {
+                int size = Wire.varintFieldSize(LeaseStatus.ID_FIELD_NUMBER, id);
+                response.buffer
+                        .begin(LeaseLeasesResponse.LEASES_FIELD_NUMBER, size)
+                        .varint(LeaseStatus.ID_FIELD_NUMBER, id);
+                response.flushIfFull();
+            }
+            response.send();
+        });
+    }
+
+    /** Adds the keys in this member's store to the leader's response, and sends it. Runs on the call's event loop. */
+    void sendWithKeys(Call call, LeaseTimeToLiveResponse time, Permission permission) {
+        try (StoreView view = store.openView()) {
+            if (keysFit(view, time.getID(), MAX_LOOP_BYTES)) {
+                sendWithKeys(call, view, time, permission);
+                return;
+            }
+        }
+        onReader(call, view -> sendWithKeys(call, view, time, permission));
+    }
+
+    private void sendWithKeys(Call call, StoreView view, LeaseTimeToLiveResponse time, Permission permission) {
+        Response response = new Response(call);
+        byte[] head = head(view, time)
+                .setHeader(headers.message(view.revision()))
+                .build()
+                .toByteArray();
+        response.buffer.append(head, 0, head.length);
+        boolean restricted = permission.isRestricted();
+        LeaseTable.forEachKey(view.backend(), time.getID(), key -> {
+            if (restricted) {
+                permission.requireRead(key);
+            }
+            response.buffer.message(LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, key);
+            response.flushIfFull();
+            return true;
+        });
+        permission.requireValid();
+        response.send();
+    }
+
+    /** Adds the keys to a response for a peer that does not read them from its own store, such as an etcd member. */
+    void answerWithKeys(LeaseTimeToLiveResponse time, Completion<byte[]> answer) {
+        if (!reader.offer(() -> answerWithKeysOnReader(time, answer))) {
+            answer.failed(new ClusterException(Reason.OVERLOADED, "too many lease scans are pending"));
+        }
+    }
+
+    private void answerWithKeysOnReader(LeaseTimeToLiveResponse time, Completion<byte[]> answer) {
+        WireBuffer response = new WireBuffer(0);
+        boolean complete;
+        try (StoreView view = store.openView()) {
+            byte[] head = head(view, time).build().toByteArray();
+            response.append(head, 0, head.length);
+            complete = LeaseTable.forEachKey(view.backend(), time.getID(), key -> {
+                response.message(LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, key);
+                return response.size() <= MAX_PEER_BYTES;
+            });
+        } catch (StorageException e) {
+            answer.failed(new ClusterException(Reason.OVERLOADED, "cannot read the keys of the lease", e));
+            return;
+        }
+        if (complete) {
+            answer.done(response.finish());
+        } else {
+            answer.failed(new ClusterException(Reason.OVERLOADED, "the lease has too many keys; ask the leader"));
+        }
+    }
+
+    /** Returns the fields before the keys. The lease may have been revoked since the leader read its time. */
+    private static LeaseTimeToLiveResponse.Builder head(StoreView view, LeaseTimeToLiveResponse time) {
+        return LeaseTable.find(view.backend(), time.getID()) == null
+                ? LeaseTimeToLiveResponse.newBuilder().setID(time.getID()).setTTL(-1)
+                : time.toBuilder();
+    }
+
+    private static boolean keysFit(StoreView view, long id, int maxBytes) {
+        int[] bytes = {0};
+        return LeaseTable.forEachKey(view.backend(), id, key -> {
+            bytes[0] += Wire.lengthFieldSize(LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, key.length);
+            return bytes[0] <= maxBytes;
+        });
+    }
+
+    private void onReader(Call call, Consumer<StoreView> scan) {
+        boolean accepted = reader.offer(() -> {
+            try (StoreView view = store.openView()) {
+                requireWanted(call);
+                scan.accept(view);
+            } catch (RuntimeException e) {
+                // Ending a cancelled call also returns the memory that it lent.
+                Answers.fail(call, e);
+            }
+        });
+        if (!accepted) {
+            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+        }
+    }
+
+    /** Stops a scan if the client has left, the transport is out of memory, or the member is stopping. */
+    private void requireWanted(Call call) {
+        if (call.isCancelled()) {
+            throw Answers.refusal(StatusCode.CANCELLED, "");
+        }
+        if (reader.isClosing()) {
+            throw new RequestException(EtcdError.STOPPED);
+        }
+    }
+
+    /** A response that moves from a small heap buffer into the transport's memory, chunk by chunk. */
+    private final class Response {
+        private final Call call;
+        private final WireBuffer buffer = new WireBuffer(256);
+        private final List<ByteBuffer> chunks = new ArrayList<>();
+
+        Response(Call call) {
+            this.call = call;
+        }
+
+        void flushIfFull() {
+            if (buffer.size() >= CHUNK_BYTES) {
+                flush();
+                requireWanted(call);
+            }
+        }
+
+        void send() {
+            if (buffer.size() > 0) {
+                flush();
+            }
+            call.send(chunks);
+            call.close(StatusCode.OK, "");
+        }
+
+        private void flush() {
+            ByteBuffer chunk = call.allocate(buffer.size());
+            buffer.writeTo(chunk);
+            chunks.add(chunk.flip());
+            buffer.clear();
+        }
+    }
+}
