@@ -23,9 +23,7 @@ final class Checkpoints {
     private static final int REQUESTS_A_TICK = 10;
 
     private final LeaseProposals proposals;
-    private final Deque<Due> queue = new ArrayDeque<>();
-
-    private record Due(TimedLease lease, long at) {}
+    private final Deque<TimedLease> queue = new ArrayDeque<>();
 
     Checkpoints(LeaseProposals proposals) {
         this.proposals = proposals;
@@ -34,8 +32,18 @@ final class Checkpoints {
     /** A lease has come under this member's care. */
     void add(TimedLease lease, long now) {
         if (lease.ttlSeconds > INTERVAL_SECONDS) {
-            queue.addLast(new Due(lease, now + INTERVAL));
+            enqueue(lease, now);
         }
+    }
+
+    /** Drops the leases that no longer exist. */
+    void retain(Predicate<TimedLease> lives) {
+        queue.removeIf(lives.negate());
+    }
+
+    private void enqueue(TimedLease lease, long now) {
+        lease.checkpointAt = now + INTERVAL;
+        queue.addLast(lease);
     }
 
     /**
@@ -50,19 +58,19 @@ final class Checkpoints {
     }
 
     private boolean isDue(long now) {
-        Due first = queue.peekFirst();
-        return first != null && first.at - now <= 0;
+        TimedLease first = queue.peekFirst();
+        return first != null && first.checkpointAt - now <= 0;
     }
 
     private void propose(long now, Predicate<TimedLease> lives) {
         LeaseCheckpointRequest.Builder request = LeaseCheckpointRequest.newBuilder();
         List<TimedLease> leases = new ArrayList<>();
         for (int i = 0; i < LEASES_A_REQUEST && isDue(now); i++) {
-            TimedLease lease = queue.removeFirst().lease;
+            TimedLease lease = queue.removeFirst();
             if (!lives.test(lease)) {
                 continue;
             }
-            queue.addLast(new Due(lease, now + INTERVAL));
+            enqueue(lease, now);
             long left = lease.beginNote(now);
             if (left > 0) {
                 leases.add(lease);

@@ -34,11 +34,10 @@ final class PrimaryLessor {
     private final Checkpoints checkpoints;
     private final ConcurrentHashMap<Long, TimedLease> leases = new ConcurrentHashMap<>();
     private final LateRenewals lateRenewals = new LateRenewals();
-    private final PriorityQueue<Due> queue = new PriorityQueue<>(Comparator.comparingLong(Due::at));
+    private final PriorityQueue<TimedLease> queue =
+            new PriorityQueue<>(Comparator.comparingLong((TimedLease lease) -> lease.expiryCheckAt));
     private @Nullable EndSpread spread = new EndSpread();
     private volatile boolean over;
-
-    private record Due(TimedLease lease, long at) {}
 
     /**
      * @param extendNanos by how much leases that are taken over live longer, since nobody could renew them during the
@@ -113,8 +112,24 @@ final class PrimaryLessor {
         if (queue.isEmpty()) {
             agent.schedule(Pace.TICK, this::tick);
         }
-        queue.add(new Due(lease, lease.endsAt()));
+        enqueue(lease, lease.endsAt());
         checkpoints.add(lease, now());
+    }
+
+    private void enqueue(TimedLease lease, long checkAt) {
+        lease.expiryCheckAt = checkAt;
+        queue.add(lease);
+    }
+
+    /**
+     * Drops revoked leases from the queues once they are the majority. They would otherwise stay until their TTL ends,
+     * and a client that grants and revokes long leases would fill the heap.
+     */
+    private void dropRevoked() {
+        if (queue.size() > 2L * leases.size() + LEASES_A_STEP) {
+            queue.removeIf(lease -> !lives(lease));
+            checkpoints.retain(this::lives);
+        }
     }
 
     /** A lease is in the store that was not before; by the apply thread. */
@@ -182,7 +197,7 @@ final class PrimaryLessor {
         List<LeaseProposals.Ended> ended = new ArrayList<>();
         int looked = 0;
         while (isDue(now) && revokedBefore + ended.size() < Pace.REVOKES_A_TICK && looked++ < LEASES_A_STEP) {
-            TimedLease lease = queue.remove().lease;
+            TimedLease lease = queue.remove();
             if (end(lease, now)) {
                 ended.add(new LeaseProposals.Ended(lease.id, () -> lives(lease) && lease.end(now())));
             }
@@ -195,6 +210,7 @@ final class PrimaryLessor {
         if (isDue(now) && revoked < Pace.REVOKES_A_TICK) {
             agent.schedule(0, () -> endDue(revoked));
         } else {
+            dropRevoked();
             checkpoints.tick(now, this::lives);
             if (!queue.isEmpty()) {
                 agent.schedule(Pace.TICK, this::tick);
@@ -203,8 +219,8 @@ final class PrimaryLessor {
     }
 
     private boolean isDue(long now) {
-        Due first = queue.peek();
-        return first != null && first.at - now <= 0;
+        TimedLease first = queue.peek();
+        return first != null && first.expiryCheckAt - now <= 0;
     }
 
     private boolean end(TimedLease lease, long now) {
@@ -212,7 +228,7 @@ final class PrimaryLessor {
         if (!lives(lease) || ended && isGone(lease)) {
             return false;
         }
-        queue.add(new Due(lease, ended ? now + RETRY : lease.endsAt()));
+        enqueue(lease, ended ? now + RETRY : lease.endsAt());
         return ended;
     }
 

@@ -8,6 +8,11 @@ package dev.quoin.core.lease;
 final class TimedLease {
     final long id;
     final long ttlSeconds;
+    /** When the expiry queue next looks at this lease. The lessor's agent writes it, only outside that queue. */
+    long expiryCheckAt;
+    /** When the next checkpoint is due. Used only by the lessor's agent. */
+    long checkpointAt;
+
     private volatile long endsAt;
     private boolean noted;
     private boolean noting;

@@ -124,6 +124,24 @@ class LessorTest {
         assertThat(proposedRevocations).containsExactly(7L);
     }
 
+    @Test
+    void expiresRemainingLeaseAfterManyOthersAreRevoked() {
+        int leases = 2 * PrimaryLessor.LEASES_A_STEP;
+        StoreTxn grants = store.begin();
+        for (int id = 1; id <= leases; id++) {
+            writes.grant(grants, id, id == 1 ? 5 : 3600);
+        }
+        commit(grants);
+        StoreTxn revocations = store.begin();
+        for (int id = 2; id <= leases; id++) {
+            writes.revoke(revocations, id);
+            revocations.endRequest();
+        }
+        commit(revocations);
+        runSeconds(7);
+        assertThat(proposedRevocations).containsExactly(1L);
+    }
+
     private void grant(long id, long ttl) {
         StoreTxn txn = store.begin();
         writes.grant(txn, id, ttl);
