@@ -120,6 +120,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
             leadership.tick(now, appends.lastBegun());
         }
         changes.tick(now);
+        feeder.transfer().repeatRequest(now);
         handover.look(leadership, now);
         boolean leaderless = leadership.leader() == 0;
         appends.expire(now, leaderless ? Reason.NO_LEADER : Reason.TIMEOUT, "the shared log did not answer in time");

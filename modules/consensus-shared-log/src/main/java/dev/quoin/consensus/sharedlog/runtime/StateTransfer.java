@@ -14,7 +14,9 @@ import dev.quoin.consensus.sharedlog.snapshot.Spool;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +28,8 @@ final class StateTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(StateTransfer.class);
     /** Elections between two questions. */
     private static final int PATIENCE = 2;
+    /** Well below the time for which {@link Trimmer} keeps the log after a request. */
+    private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final ConsensusContext context;
     private final Writer self;
@@ -42,6 +46,11 @@ final class StateTransfer {
 
     private long asked;
     private long request;
+
+    /** The last request that was appended, and when. Used only by the engine's thread. */
+    private @Nullable Appended appended;
+
+    private record Appended(long request, long asked, long at) {}
 
     /** @param replaced gets the position behind which this member reads on */
     StateTransfer(
@@ -100,9 +109,25 @@ final class StateTransfer {
             }
             long which = request;
             long before = asked - 1;
-            engine.tell(() -> engine.appendWanted(which, before));
+            engine.tell(() -> append(which, before));
             agent.schedule(PATIENCE * options.electionNanos(), this::ask);
         }
+    }
+
+    /**
+     * Repeats the request while the apply thread installs the snapshot and cannot ask. Otherwise the other members
+     * would trim the records that follow the snapshot. Runs on the engine's thread.
+     */
+    void repeatRequest(long now) {
+        Appended last = appended;
+        if (last != null && waiting && spool.isBusy() && now - last.at() >= REPEAT_NANOS) {
+            append(last.request(), last.asked());
+        }
+    }
+
+    private void append(long which, long before) {
+        appended = new Appended(which, before, context.host().clock().nanoTime());
+        engine.appendWanted(which, before);
     }
 
     /** A member needs a snapshot; one of the others sends it, another one each time that it has to ask again. */

@@ -27,8 +27,12 @@ final class Trimmer {
     private final Map<Long, Hold> holds = new HashMap<>();
     private volatile long trimmed;
 
-    /** A member needs the log from a position on, behind the snapshot of a request. */
-    private record Hold(long request, long position, long until) {}
+    /**
+     * Keeps the log from a position on for a member that receives a snapshot, or catches up after one.
+     *
+     * @param smallestLag the closest that the member has come to the point up to which the log could be trimmed
+     */
+    private record Hold(long request, long position, long until, long smallestLag) {}
 
     /** @param kept how much stays for members that are away for a moment */
     Trimmer(SharedLog log, long kept) {
@@ -49,22 +53,36 @@ final class Trimmer {
     void wanted(long member, long position, long request, long now) {
         Hold before = holds.get(member);
         long from = before != null && before.request == request ? before.position : position;
-        holds.put(member, new Hold(request, from, now + HOLD_NANOS));
+        holds.put(member, new Hold(request, from, now + HOLD_NANOS, Long.MAX_VALUE));
     }
 
     void durable(long member, long position, Progress progress, boolean leads, long now) {
         durable.merge(member, position, Math::max);
         holds.values().removeIf(hold -> now - hold.until > 0);
+        long trimmable = majority(progress.membership().voters()) - kept;
         Hold hold = holds.get(member);
         if (hold != null && position >= hold.position) {
-            holds.remove(member);
+            advance(member, hold, position, trimmable - position, now);
         }
-        long upTo = least(majority(progress.membership().voters()) - kept);
+        long upTo = least(trimmable);
         if (upTo > trimmed) {
             trimmed = upTo;
             if (leads) {
                 trim(upTo);
             }
+        }
+    }
+
+    /**
+     * Moves a hold along with a member that catches up; without it, the member would need another snapshot. The hold is
+     * extended only while the lag shrinks, so a member that is slower than the writes cannot make the log grow forever.
+     */
+    private void advance(long member, Hold hold, long position, long lag, long now) {
+        if (lag <= 0) {
+            holds.remove(member);
+        } else {
+            long until = lag < hold.smallestLag ? now + HOLD_NANOS : hold.until;
+            holds.put(member, new Hold(hold.request, position + 1, until, Math.min(lag, hold.smallestLag)));
         }
     }
 
