@@ -125,11 +125,8 @@ public final class Lessor implements AutoCloseable {
 
     private void awaitBarrier(long started) {
         if (isCurrent(started)) {
-            barrier.await(() -> takeOver(started), error -> {
-                if (error != EtcdError.STOPPED) {
-                    agent.schedule(Pace.TICK, () -> awaitBarrier(started));
-                }
-            });
+            // Retry after any error: an engine that is still starting reports STOPPED. Closing drops the timer.
+            barrier.await(() -> takeOver(started), error -> agent.schedule(Pace.TICK, () -> awaitBarrier(started)));
         }
     }
 
