@@ -51,8 +51,8 @@ public final class LeaseScans {
         /** Checks one key. */
         void requireRead(byte[] key);
 
-        /** Makes the last check before a response is sent. */
-        void requireValid();
+        /** Checks that the rules have not changed. Called before keys are sent. */
+        void requireUnchanged();
     }
 
     public LeaseScans(LocalState state, Lessor lessor) {
@@ -73,9 +73,6 @@ public final class LeaseScans {
                 });
             }
             long[] ids = Lessor.list(view, lessor);
-            if (ids.length > 0) {
-                permission.requireValid();
-            }
             Response response = new Response(call);
             response.buffer.message(LeaseLeasesResponse.HEADER_FIELD_NUMBER, headers.encode(view.revision()));
             for (long id : ids) {
@@ -116,7 +113,7 @@ public final class LeaseScans {
             response.flushIfFull();
             return true;
         });
-        permission.requireValid();
+        permission.requireUnchanged();
         response.send();
     }
 

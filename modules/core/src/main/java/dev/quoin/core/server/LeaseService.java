@@ -93,9 +93,7 @@ public final class LeaseService {
             times.timeToLive(call, request.getID());
             return;
         }
-        KeyPermission permission = new KeyPermission(caller);
-        permission.requireUser();
-        times.timeToLiveWithKeys(call, request.getID(), permission);
+        times.timeToLiveWithKeys(call, request.getID(), new KeyPermission(caller));
     }
 
     private void leases(Call call, Caller caller, ByteBuffer request) {
@@ -110,10 +108,7 @@ public final class LeaseService {
 
         KeyPermission(Caller caller) {
             access = authorizer.authentication().access(caller);
-        }
-
-        void requireUser() {
-            if (isRestricted()) {
+            if (!access.isAdmin()) {
                 access.requireUser();
             }
         }
@@ -129,8 +124,7 @@ public final class LeaseService {
         }
 
         @Override
-        public void requireValid() {
-            requireUser();
+        public void requireUnchanged() {
             if (authEnabled && authorizer.authentication().revision() != authRevision) {
                 throw new RequestException(EtcdError.AUTH_OLD_REVISION);
             }

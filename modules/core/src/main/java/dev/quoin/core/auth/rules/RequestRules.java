@@ -36,14 +36,6 @@ public final class RequestRules {
         }
     }
 
-    /** Showing which keys hang on a lease: reading every one. */
-    public static void keysOfLease(Access access, long lease, KeysOfLease keysOfLease) {
-        if (!access.isAdmin()) {
-            access.requireUser();
-            keysOfLease.forEach(lease, access::requireRead);
-        }
-    }
-
     /** A deletion: writing the range; with the versions before in the answer, reading it. */
     public static void delete(Access access, DeleteRangeRequest deletion) {
         delete(access, range(deletion.getKey(), deletion.getRangeEnd()), deletion.getPrevKv());
