@@ -26,12 +26,14 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdDirectory implements Closeable {
     private final EtcdFile database;
     private final EtcdWal log;
+    private final Path snap;
     private final long index;
     private final long term;
 
-    private EtcdDirectory(EtcdFile database, EtcdWal log, long index, long term) {
+    private EtcdDirectory(EtcdFile database, EtcdWal log, Path snap, long index, long term) {
         this.database = database;
         this.log = log;
+        this.snap = snap;
         this.index = index;
         this.term = term;
     }
@@ -56,7 +58,7 @@ public final class EtcdDirectory implements Closeable {
         EtcdWal log = EtcdWal.open(wal);
         EtcdFile database = newest(db, snap, log.newestSnapshot());
         try {
-            return opened(database, log, wal);
+            return opened(database, log, snap, wal);
         } catch (IOException | RuntimeException e) {
             database.close();
             throw e;
@@ -80,7 +82,7 @@ public final class EtcdDirectory implements Closeable {
         return EtcdFile.open(received, 0);
     }
 
-    private static EtcdDirectory opened(EtcdFile database, EtcdWal log, Path wal) throws IOException {
+    private static EtcdDirectory opened(EtcdFile database, EtcdWal log, Path snap, Path wal) throws IOException {
         long index = database.consistentIndex();
         if (index > log.lastIndex() && index > 0) {
             throw new WalException(
@@ -92,7 +94,7 @@ public final class EtcdDirectory implements Closeable {
         if (index > 0 && term == 0) {
             throw new WalException(wal, "does not hold entry " + index + ", expected it: the database names no term");
         }
-        return new EtcdDirectory(database, log, index, term);
+        return new EtcdDirectory(database, log, snap, index, term);
     }
 
     /** The database. */
@@ -116,6 +118,11 @@ public final class EtcdDirectory implements Closeable {
         return term;
     }
 
+    /** Returns the Raft configuration that etcd has at {@link #index}. */
+    Membership configuration() throws IOException {
+        return EtcdConfiguration.of(database, log, snap);
+    }
+
     /** The last entry of the log. */
     public long lastIndex() {
         return Math.max(index, log.lastIndex());
@@ -129,7 +136,7 @@ public final class EtcdDirectory implements Closeable {
     /**
      * The log behind what the database has applied, for an engine to begin with.
      *
-     * @param configuration the one that the database holds
+     * @param configuration the Raft configuration at {@link #index}
      */
     public LogSeed seed(Membership configuration) throws IOException {
         Map<Long, Long> lives = database.lives();

@@ -55,7 +55,8 @@ public final class EtcdSnapshot implements SnapshotSource {
      * @throws IOException naming the page or the row that is not as expected
      */
     public static void install(EtcdFile file, StorageBackend fresh, SnapshotMeta meta) throws IOException {
-        Restorer.run(file, fresh, new Restorer.Target(meta.index(), meta.term(), 0, null), bytes -> {});
+        Restorer.Target target = new Restorer.Target(meta.index(), meta.term(), 0, null, meta.membership());
+        Restorer.run(file, fresh, target, bytes -> {});
         StateRules.takeOver(fresh);
     }
 

@@ -3,7 +3,6 @@ package dev.quoin.core.backup;
 import dev.quoin.api.consensus.LogSeed;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.SnapshotMeta;
-import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.FoundingMembers;
@@ -63,10 +62,10 @@ public final class Restored {
     /** Fills a backend with the state of a member of etcd that keeps its place in its cluster, and gives its log. */
     public static LogSeed takeOver(EtcdDirectory etcd, StorageBackend backend, LongConsumer progress)
             throws IOException {
-        Restorer.run(etcd.database(), backend, new Restorer.Target(etcd.index(), etcd.term(), 0, null), progress);
+        Membership configuration = etcd.configuration();
+        Restorer.Target target = new Restorer.Target(etcd.index(), etcd.term(), 0, null, configuration);
+        Restorer.run(etcd.database(), backend, target, progress);
         StateRules.takeOver(backend);
-        try (ReadView view = backend.openView()) {
-            return etcd.seed(ClusterTable.configuration(view));
-        }
+        return etcd.seed(configuration);
     }
 }

@@ -1,13 +1,11 @@
 package dev.quoin.core.backup;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.Table;
-import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.cluster.Alarms;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.EtcdJson;
@@ -21,7 +19,6 @@ import dev.quoin.protocol.rpc.AlarmMember;
 import dev.quoin.protocol.rpc.Member;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,12 +48,20 @@ public final class Restorer {
      * @param bumpRevision by how much the present revision is raised; with more than 0 all of history counts as
      *     compacted
      * @param members who the members are, or null for those of the file
+     * @param configuration the Raft configuration at the index, which selects among the members of the file; null to
+     *     derive it from the members
      */
     public record Target(
             long index,
             long term,
             long bumpRevision,
-            @Nullable List<Member> members) {}
+            @Nullable List<Member> members,
+            @Nullable Membership configuration) {
+        /** Creates a target whose configuration is derived from the members. */
+        public Target(long index, long term, long bumpRevision, @Nullable List<Member> members) {
+            this(index, term, bumpRevision, members, null);
+        }
+    }
 
     /**
      * Fills a backend.
@@ -171,19 +176,25 @@ public final class Restorer {
     }
 
     private void members(Target target) throws IOException {
-        List<Member> members = target.members();
-        if (members == null) {
-            members = new ArrayList<>();
-            List<Member> found = members;
-            file.rows(EtcdBuckets.MEMBERS, (key, value) -> found.add(EtcdJson.member(id(key), Keys.copy(value))));
-            file.lives().forEach((id, life) -> ClusterTable.life(loader.rows(2 * Long.BYTES), id, life));
-            file.rows(EtcdBuckets.MEMBERS_REMOVED, (key, value) -> removed(id(key)));
-            file.rows(EtcdBuckets.CLUSTER, this::downgrade);
+        List<Member> given = target.members();
+        if (given != null) {
+            write(given, configuration(given));
+            return;
         }
+        EtcdMembers stored = new EtcdMembers(file);
+        Membership known = target.configuration();
+        Membership configuration = known == null ? stored.configuration() : known;
+        file.lives().forEach((id, life) -> ClusterTable.life(loader.rows(2 * Long.BYTES), id, life));
+        stored.removed(configuration).forEach(id -> ClusterTable.remove(loader.rows(Long.BYTES), id));
+        file.rows(EtcdBuckets.CLUSTER, this::downgrade);
+        write(stored.members(configuration), configuration);
+    }
+
+    private void write(List<Member> members, Membership configuration) {
         for (Member member : members) {
             ClusterTable.put(loader.rows(member.getSerializedSize()), member);
         }
-        ClusterTable.configuration(loader.rows(0), configuration(target, members));
+        ClusterTable.configuration(loader.rows(0), configuration);
     }
 
     /** Another cluster that begins with this data is not being downgraded. */
@@ -196,31 +207,7 @@ public final class Restorer {
         }
     }
 
-    private void removed(long id) {
-        WriteTxn txn = loader.rows(Long.BYTES);
-        ClusterTable.remove(txn, id);
-    }
-
-    private static long id(ByteBuffer key) {
-        String text = UTF_8.decode(key.duplicate()).toString();
-        try {
-            return Long.parseUnsignedLong(text, 16);
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("is no member id, expected up to 16 hexadecimal digits", e);
-        }
-    }
-
-    /** As stored; before etcd 3.5 it follows from the members. */
-    private Membership configuration(Target target, List<Member> members) throws IOException {
-        byte[] stored = target.members() == null ? file.confState() : null;
-        if (stored != null) {
-            try {
-                return EtcdJson.configuration(stored);
-            } catch (IllegalArgumentException e) {
-                throw file.damaged(
-                        EtcdBuckets.META, ByteBuffer.wrap(EtcdBuckets.CONF_STATE), String.valueOf(e.getMessage()));
-            }
-        }
+    private static Membership configuration(List<Member> members) {
         Set<Long> voters = new HashSet<>();
         Set<Long> learners = new HashSet<>();
         members.forEach(member -> (member.getIsLearner() ? learners : voters).add(member.getID()));
