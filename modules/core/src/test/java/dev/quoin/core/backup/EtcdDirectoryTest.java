@@ -130,6 +130,20 @@ class EtcdDirectoryTest {
         assertThat(begins()).containsExactly("3:20", "4:21", "4:22");
     }
 
+    /** With --force-new-cluster, or under a new leader, etcd overwrites uncommitted entries with fewer new ones. */
+    @Test
+    void omitsEntriesThatEtcdDiscarded() throws IOException {
+        database(snap.resolve("db"), OWN);
+        try (EtcdWalWriter log = log()) {
+            entries(log, 1, OWN + 5, 2);
+            log.state(committed(OWN - 3, 2));
+            entries(log, OWN - 2, OWN - 1, 2);
+            entries(log, OWN, OWN, 3);
+            log.state(committed(OWN, 3));
+        }
+        assertThat(begins()).containsExactly("3:20");
+    }
+
     /** Stopped after the state had arrived and before it took the place of the member's own. */
     @Test
     void aMemberThatTookOverTheStateOfAnother() throws IOException {
