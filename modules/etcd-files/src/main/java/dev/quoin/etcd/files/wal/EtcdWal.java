@@ -127,10 +127,10 @@ public final class EtcdWal {
 
     /**
      * Reads the entries behind an index, in the order in which they were written: a later one may override earlier
-     * ones. Those that the member gave up for the state of another are left out.
+     * ones. Omits entries that a received snapshot or an entry at or below the index has discarded.
      */
     public Entries entriesAfter(long index) {
-        return new Entries(new WalReader(files), index, extent.givenUp());
+        return new Entries(new WalReader(files), index, extent.discarded(index));
     }
 
     /** Entries of a log. */

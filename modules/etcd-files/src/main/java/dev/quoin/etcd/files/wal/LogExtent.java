@@ -5,6 +5,9 @@ import dev.quoin.protocol.raft.HardState;
 import dev.quoin.protocol.wal.Snapshot;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,9 @@ final class LogExtent {
     private record Run(long from, long term) {}
 
     private final Deque<Run> runs = new ArrayDeque<>();
+    /** For each index at which the log was truncated, the number of entries written before. Both ascend. */
+    private final NavigableMap<Long, Long> truncations = new TreeMap<>();
+
     private long last;
     private long seen;
     private long givenUp;
@@ -31,6 +37,10 @@ final class LogExtent {
             beginAt(state);
         }
         received = null;
+        if (index <= last) {
+            truncations.tailMap(index, true).clear();
+            truncations.put(index, seen);
+        }
         if (index > last + 1) {
             // The files with the entries between were removed.
             runs.clear();
@@ -87,8 +97,12 @@ final class LogExtent {
         return term;
     }
 
-    /** The number of entries, counted from the beginning of the first file, that the log has given up. */
-    long givenUp() {
-        return givenUp;
+    /**
+     * Returns how many entries, counted from the start of the first file, a reader of the entries after an index must
+     * skip. A received snapshot or a truncation at or below the index has discarded those that it would read.
+     */
+    long discarded(long after) {
+        Map.Entry<Long, Long> truncation = truncations.floorEntry(after);
+        return truncation == null ? givenUp : Math.max(givenUp, truncation.getValue());
     }
 }
