@@ -87,6 +87,28 @@ class RestoredClusterIT {
         assertThat(quoinctl("member", "list").expectSuccess().text().lines()).hasSize(1);
     }
 
+    @Test
+    void hashesStayEqualAfterRevisionBump() {
+        backUp(Ports.free());
+        ALL.forEach(name -> restore(name, ALL, TOKEN, "--bump-revision=1000000000", "--mark-compacted"));
+        start(peer.server(), ALL);
+        importMember("m1");
+        start(quoin, List.of("m1"));
+        assertReplicates();
+
+        long revision = members.status("m1").getHeader().getRevision();
+        assertThat(revision).isGreaterThan(1_000_000_000L);
+        quoinctl("compaction", Long.toString(revision)).expectSuccess();
+        assertReplicates();
+
+        stop("m1");
+        Path exported = newDirectory();
+        quoinutl("export", "--data-dir=" + data.get("m1"), "--to-etcd=" + exported, "--etcd-version=" + peer.version());
+        data.put("m1", exported);
+        start(peer.server(), List.of("m1"));
+        assertReplicates();
+    }
+
     /** Saves a snapshot of a one-member etcd cluster. Its member ID follows from the ports. */
     private void backUp(Ports at) {
         try (Node single = NodeSpec.on(at, peer.server(), newDirectory()).start()) {
