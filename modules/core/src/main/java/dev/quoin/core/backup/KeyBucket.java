@@ -26,6 +26,9 @@ final class KeyBucket implements BucketSource {
         measure.heads();
         measure.history();
         measure.overtaken();
+        if (RevisionBump.read(view.backend()) != RevisionBump.NONE) {
+            measure.add(RevisionKey.SIZE, 0);
+        }
         this.size = new Size(measure.rows, measure.bytes, RevisionKey.TOMBSTONE_SIZE);
     }
 

@@ -17,6 +17,9 @@ final class KeyRows implements Rows {
     private final Cursor journal;
 
     private final RevisionChanges changes = new RevisionChanges();
+    /** The revision bump, until its row has been returned. */
+    private long bump;
+
     private boolean begun;
     private boolean on;
     private ByteBuffer key = ByteBuffer.allocate(0);
@@ -24,6 +27,7 @@ final class KeyRows implements Rows {
 
     KeyRows(StoreView view) {
         this.view = view;
+        this.bump = RevisionBump.read(view.backend());
         this.journal = view.backend().sweep(Tables.LOG, null, null);
     }
 
@@ -36,6 +40,10 @@ final class KeyRows implements Rows {
         while (true) {
             Change change = changes.next(view);
             if (change == null) {
+                if (bump != RevisionBump.NONE && (!on || LogRow.revision(journal.key()) > bump)) {
+                    showBump();
+                    return true;
+                }
                 if (!on) {
                     return false;
                 }
@@ -46,6 +54,12 @@ final class KeyRows implements Rows {
                 return true;
             }
         }
+    }
+
+    private void showBump() {
+        key = ByteBuffer.wrap(new RevisionKey(bump, 0, false).encode());
+        value = ByteBuffer.allocate(0);
+        bump = RevisionBump.NONE;
     }
 
     private void show(Change change) {

@@ -33,6 +33,8 @@ public final class Restorer {
     private final RevisionLoader loader;
     private final LongConsumer progress;
     private long readBytes;
+    /** The revision of the last row in the key bucket, or 0 if it has none. */
+    private long lastRevision;
 
     private Restorer(EtcdFile file, StorageBackend backend, LongConsumer progress) {
         this.file = file;
@@ -93,11 +95,16 @@ public final class Restorer {
             } else if (value.hasRemaining()) {
                 loader.set(revision.main(), (int) revision.sub(), value);
             } else {
-                // Left by a restore that raised the revision: it stands for no key.
-                loader.pass(revision.main());
+                bump(revision.main());
             }
+            lastRevision = revision.main();
             count(key, value);
         });
+    }
+
+    private void bump(long revision) {
+        RevisionBump.write(loader.rows(Long.BYTES), revision);
+        loader.pass(revision);
     }
 
     private static byte[] tombstoneKey(ByteBuffer value) {
@@ -217,11 +224,14 @@ public final class Restorer {
     private RevisionLoader.End end(Target target) throws IOException {
         Long compacted = file.compacted();
         Long done = file.compactedDone();
-        long revision = Math.max(loader.revision(), compacted == null ? 0 : compacted);
+        long floor = compacted == null ? 0 : compacted;
         if (target.bumpRevision() > 0) {
-            revision = Math.addExact(revision, target.bumpRevision());
-            compacted = revision;
+            // Like etcdutl, count from 0 in an empty store, although such a store is at revision 1.
+            long bumped = Math.addExact(Math.max(lastRevision, floor), target.bumpRevision());
+            bump(bumped);
+            compacted = bumped;
         }
+        long revision = Math.max(loader.revision(), floor);
         return new RevisionLoader.End(revision, compacted, done, target.index(), target.term());
     }
 }
