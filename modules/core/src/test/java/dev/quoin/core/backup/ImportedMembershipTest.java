@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.api.consensus.LogReader;
 import dev.quoin.api.consensus.LogSeed;
+import dev.quoin.api.consensus.LoggedEntry;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.SnapshotMeta;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.EtcdJson;
 import dev.quoin.core.store.Keys;
@@ -29,7 +34,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -180,6 +187,47 @@ class ImportedMembershipTest {
             EtcdSnapshot.install(file, backend, new SnapshotMeta(RESTORED, 1, membership(THREE, Set.of())));
         }
         assertStored(THREE, Set.of());
+    }
+
+    @Test
+    void refusesToExportVotersThatDifferFromMembers() {
+        try (WriteTxn txn = backend.begin()) {
+            THREE.forEach(id -> ClusterTable.put(txn, member(id, false)));
+            ClusterTable.configuration(txn, membership(Set.of(1L), Set.of()));
+            txn.commit(RESTORED);
+        }
+        EtcdExport.Owner owner = new EtcdExport.Owner(new MemberIdentity(2, 1), 0);
+        assertThatThrownBy(() -> EtcdExport.run(backend, new EmptyLog(), owner, folder, "3.5.0", (bytes, of) -> {}))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("Raft voters [1] differ from the voting members [1, 2, 3]");
+    }
+
+    private static final class EmptyLog implements LogReader {
+        @Override
+        public long commitIndex() {
+            return 0;
+        }
+
+        @Override
+        public long term() {
+            return 0;
+        }
+
+        @Override
+        public long vote() {
+            return 0;
+        }
+
+        @Override
+        public void forEach(Consumer<LoggedEntry> visitor) {}
+
+        @Override
+        public Optional<ClusterException> damage() {
+            return Optional.empty();
+        }
+
+        @Override
+        public void close() {}
     }
 
     private static Membership membership(Set<Long> voters, Set<Long> learners) {
