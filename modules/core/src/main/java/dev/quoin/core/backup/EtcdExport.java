@@ -7,6 +7,7 @@ import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.cluster.ClusterTable;
+import dev.quoin.core.cluster.StoredMembership;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.etcd.files.bbolt.BboltStream;
@@ -64,6 +65,10 @@ public final class EtcdExport {
             throws IOException {
         Store.Pinned pinned = Store.open(backend).pin();
         try (StoreView view = pinned.view()) {
+            String conflict = StoredMembership.conflict(view.backend());
+            if (conflict != null) {
+                throw new IOException(conflict);
+            }
             EtcdExport export = new EtcdExport(pinned, log, owner, version);
             Path snap = Files.createDirectories(folder.resolve("member").resolve("snap"));
             Path wal = Files.createDirectories(folder.resolve("member").resolve("wal"));

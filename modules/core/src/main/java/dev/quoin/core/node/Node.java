@@ -6,8 +6,10 @@ import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.Pages;
+import dev.quoin.core.cluster.StoredMembership;
 import dev.quoin.core.corruption.InitialCheck;
 import dev.quoin.core.server.ApiMeters;
+import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.rpc.Member;
 import java.util.List;
@@ -88,12 +90,24 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Compares this member's data with that of the others, where it is configured to; to be waited for before
-     * {@link #start}.
+     * Checks this member's membership and, if configured, compares its data with that of its peers. The caller must
+     * wait for the result before it calls {@link #start}.
      *
      * @param done gets null when it may start, else one line that says why not; must not block
      */
     public void check(Consumer<@Nullable String> done) {
+        String conflict;
+        try (StoreView view = storage.store.openView()) {
+            conflict = StoredMembership.conflict(view.backend());
+        }
+        if (conflict != null) {
+            done.accept(conflict);
+            return;
+        }
+        checkData(done);
+    }
+
+    private void checkData(Consumer<@Nullable String> done) {
         if (!config.options().corruption().initial()) {
             done.accept(null);
             return;
