@@ -13,6 +13,7 @@ import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,19 @@ class RestoredClusterIT {
         data.put("m1", exported);
         start(peer.server(), List.of("m1"));
         assertReplicates();
+    }
+
+    @Test
+    void importedMemberRefusesToStartIfItsPeersAreAnotherCluster() {
+        backUp(Ports.free());
+        restore("m1", ALL, TOKEN);
+        restore("m2", ALL, TOKEN);
+        restore("m3", ALL, "another-token");
+        start(peer.server(), List.of("m1", "m2"));
+        importMember("m3");
+        CommandResult result = spec("m3", quoin).command().run("", Duration.ofMinutes(1));
+        assertThat(result.exitCode()).isNotZero();
+        assertThat(result.errors()).contains("belong to another cluster").doesNotContain("ready to serve");
     }
 
     /** Saves a snapshot of a one-member etcd cluster. Its member ID follows from the ports. */
