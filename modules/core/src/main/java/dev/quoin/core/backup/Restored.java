@@ -6,6 +6,7 @@ import dev.quoin.api.consensus.SnapshotMeta;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.cluster.ImportMark;
 import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
@@ -66,6 +67,7 @@ public final class Restored {
         Restorer.Target target = new Restorer.Target(etcd.index(), etcd.term(), 0, null, configuration);
         Restorer.run(etcd.database(), backend, target, progress);
         StateRules.takeOver(backend);
+        ImportMark.write(backend, etcd.lastIndex());
         return etcd.seed(configuration);
     }
 }

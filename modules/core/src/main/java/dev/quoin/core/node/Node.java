@@ -6,8 +6,10 @@ import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.Pages;
+import dev.quoin.core.cluster.ImportMark;
 import dev.quoin.core.cluster.StoredMembership;
 import dev.quoin.core.corruption.InitialCheck;
+import dev.quoin.core.peer.MembershipCheck;
 import dev.quoin.core.server.ApiMeters;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
@@ -102,9 +104,25 @@ public final class Node implements AutoCloseable {
         }
         if (conflict != null) {
             done.accept(conflict);
-            return;
+        } else if (ImportMark.isUnconfirmed(storage.store.backend())) {
+            checkPeers(done);
+        } else {
+            checkData(done);
         }
-        checkData(done);
+    }
+
+    private void checkPeers(Consumer<@Nullable String> done) {
+        MembershipCheck check;
+        try (StoreView view = storage.store.openView()) {
+            check = new MembershipCheck(environment.host(), config.member().identity(), view.backend());
+        }
+        check.begin(environment.peers(), config.options().requests().timeout().toNanos(), refusal -> {
+            if (refusal == null) {
+                checkData(done);
+            } else {
+                done.accept(refusal);
+            }
+        });
     }
 
     private void checkData(Consumer<@Nullable String> done) {
