@@ -123,6 +123,19 @@ class RestoredClusterIT {
         assertThat(result.errors()).contains("belong to another cluster").doesNotContain("ready to serve");
     }
 
+    @Test
+    void migrationCheckReportsMembersThatDisagreeOnMembership() {
+        backUp(Ports.free());
+        ALL.forEach(name -> restore(name, ALL, TOKEN));
+        start(peer.server(), ALL);
+        stop("m3");
+        restore("m3", List.of("m3"), TOKEN);
+        start(peer.server(), List.of("m3"));
+        CommandResult result = quoinctl("migrate-cluster", "--check");
+        assertThat(result.exitCode()).isNotZero();
+        assertThat(result.errors()).contains("the members disagree on the membership");
+    }
+
     /** Saves a snapshot of a one-member etcd cluster. Its member ID follows from the ports. */
     private void backUp(Ports at) {
         try (Node single = NodeSpec.on(at, peer.server(), newDirectory()).start()) {
