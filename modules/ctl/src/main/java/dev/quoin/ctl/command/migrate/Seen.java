@@ -10,6 +10,8 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.HashKVRequest;
 import dev.quoin.protocol.rpc.HashKVResponse;
 import dev.quoin.protocol.rpc.Member;
+import dev.quoin.protocol.rpc.MemberListRequest;
+import dev.quoin.protocol.rpc.MemberListResponse;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
 import java.util.List;
@@ -61,6 +63,14 @@ record Seen(Member member, @Nullable Program program, StatusResponse status, Str
     String name() {
         String name = member.getName().isEmpty() ? "a member without a name" : Raw.ofText(member.getName());
         return name + " (" + Long.toHexString(member.getID()) + ")";
+    }
+
+    /** Returns the member list from this member's own state, without a linearizable read. */
+    MemberListResponse memberList(Run run) throws TlsException, RpcException {
+        MemberListRequest request = MemberListRequest.getDefaultInstance();
+        try (Client client = Client.open(at(run, member))) {
+            return client.call(EtcdMethods.MEMBER_LIST, request, MemberListResponse.class, run.freshLimit());
+        }
     }
 
     /** Asks for the hash of its keys up to a revision. */

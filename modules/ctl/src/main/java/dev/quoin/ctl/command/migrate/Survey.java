@@ -84,6 +84,9 @@ record Survey(List<Seen> members) {
                 found.add(seen.name() + " is " + (committed - status.getRaftAppliedIndex()) + " entries behind");
             }
         }
+        if (found.isEmpty()) {
+            found.addAll(MembershipComparison.obstacles(run, this));
+        }
         return found.isEmpty()
                 ? HashComparison.obstacles(run, members)
                 : found.stream().distinct().toList();
