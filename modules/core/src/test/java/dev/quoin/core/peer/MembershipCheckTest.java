@@ -119,7 +119,8 @@ class MembershipCheckTest {
 
     /** Serves etcd's member list at the peer URL of a member. */
     private void serve(long peer, long cluster, long... ids) {
-        String list = Arrays.stream(ids).mapToObj(id -> "{\"id\":" + id + "}").collect(Collectors.joining(",", "[", "]"));
+        String list =
+                Arrays.stream(ids).mapToObj(id -> "{\"id\":" + id + "}").collect(Collectors.joining(",", "[", "]"));
         Page page = Page.of(200, "application/json", Map.of("x-etcd-cluster-id", Long.toHexString(cluster)), list);
         network.serve(URI.create(url(peer)), path -> (request, answer) -> answer.accept(page));
     }
