@@ -5,6 +5,7 @@ import dev.quoin.api.storage.Table;
 import dev.quoin.core.store.HistoryKey;
 import dev.quoin.core.store.KvRecord;
 import dev.quoin.core.store.LogRow;
+import dev.quoin.core.store.RevisionBump;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import dev.quoin.etcd.files.bbolt.BucketSource;

@@ -6,6 +6,7 @@ import dev.quoin.core.store.Change;
 import dev.quoin.core.store.KvRecord;
 import dev.quoin.core.store.LogRow;
 import dev.quoin.core.store.RevisionChanges;
+import dev.quoin.core.store.RevisionBump;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import dev.quoin.etcd.files.bbolt.Rows;

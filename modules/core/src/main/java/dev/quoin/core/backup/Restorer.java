@@ -11,6 +11,7 @@ import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.EtcdJson;
 import dev.quoin.core.store.Keys;
 import dev.quoin.core.store.KvRecord;
+import dev.quoin.core.store.RevisionBump;
 import dev.quoin.core.store.RevisionLoader;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.auth.Role;

@@ -29,14 +29,18 @@ public final class KeyHash {
     private final boolean nothingLives;
     private final CRC32C crc = new CRC32C();
     private final KvRecord fields = new KvRecord();
+    /** The revision bump, until it has been added to the hash. */
+    private long bump;
 
     private KeyHash(StoreView view, long revision, BooleanSupplier stop) {
         this.stop = stop;
         this.view = view;
         this.revision = revision;
         this.compacted = view.compacted();
+        this.bump = RevisionBump.read(view.backend());
         try (KeyScan scan = view.scan(EVERYTHING, revision)) {
-            this.nothingLives = !scan.next();
+            // etcd counts a revision bump as a live key.
+            this.nothingLives = bump == RevisionBump.NONE && !scan.next();
         }
     }
 
@@ -88,6 +92,7 @@ public final class KeyHash {
             long seen = 0;
             boolean on = rows.first();
             while (on) {
+                addBumpBefore(LogRow.revision(rows.key()));
                 on = changes.load(rows);
                 for (Change change = changes.next(view); change != null; change = changes.next(view)) {
                     if (counts(change)) {
@@ -98,6 +103,18 @@ public final class KeyHash {
                     }
                 }
             }
+        }
+        addBumpBefore(revision + 1);
+    }
+
+    private void addBumpBefore(long next) {
+        if (bump != RevisionBump.NONE && bump < next) {
+            crc.update(ByteBuffer.allocate(REVISION_SIZE)
+                    .putLong(bump)
+                    .put(SEPARATOR)
+                    .putLong(0)
+                    .array());
+            bump = RevisionBump.NONE;
         }
     }
 

@@ -1,11 +1,9 @@
-package dev.quoin.core.backup;
+package dev.quoin.core.store;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.WriteTxn;
-import dev.quoin.core.store.Keys;
-import dev.quoin.core.store.Tables;
 import java.nio.ByteBuffer;
 
 /**
