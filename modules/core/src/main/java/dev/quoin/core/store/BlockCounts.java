@@ -1,5 +1,7 @@
 package dev.quoin.core.store;
 
+import dev.quoin.api.storage.ReadView;
+import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.store.KnownBlocks.Block;
@@ -44,6 +46,42 @@ final class BlockCounts {
         byte[] key = new byte[row.remaining() - 1];
         row.get(row.position() + 1, key);
         return key;
+    }
+
+    /**
+     * Recounts all blocks, unless that was done before. Earlier releases could count a key in the wrong half when they
+     * split a block. This scans the head table once, for a store or a snapshot from such a release.
+     *
+     * @param progress called after each block
+     */
+    static void verify(StorageBackend backend, Runnable progress) {
+        try (ReadView view = backend.openView()) {
+            if (StoreMeta.COUNTS_VERIFIED.get(view) != null) {
+                return;
+            }
+            try (WriteTxn txn = backend.begin();
+                    Cursor blocks = view.cursor(Tables.COUNT, null, null);
+                    Cursor keys = view.sweep(Tables.HEAD, null, null)) {
+                boolean onKey = keys.first();
+                // The first block may have no row.
+                byte[] start = Keys.EMPTY;
+                for (boolean onBlock = blocks.seek(Keys.after(row(start))); start != null; onBlock = onBlock && blocks.next()) {
+                    byte[] end = onBlock ? firstKey(blocks.key()) : null;
+                    long count = 0;
+                    for (; onKey && (end == null || Keys.compare(keys.key(), end) < 0); onKey = keys.next()) {
+                        count++;
+                    }
+                    ByteBuffer stored = view.get(Tables.COUNT, row(start));
+                    if (count != (stored == null ? 0 : stored.getLong(stored.position()))) {
+                        txn.put(Tables.COUNT, row(start), Keys.ofLong(count));
+                    }
+                    start = end;
+                    progress.run();
+                }
+                StoreMeta.COUNTS_VERIFIED.write(txn, 1);
+                txn.commit(backend.appliedIndex());
+            }
+        }
     }
 
     /** A key is new; the head has it already. */

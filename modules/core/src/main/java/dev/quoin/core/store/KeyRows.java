@@ -52,11 +52,14 @@ final class KeyRows {
             txn.put(Tables.HISTORY, HistoryKey.of(key, previous.modRevision()), head);
             row = LogRow.change(sub, false, previous.modRevision(), head.length);
         } else {
-            counts.created(key);
             // Where the version before was compacted away, the key is not new.
             row = version > 1 ? LogRow.change(sub, false, 0) : LogRow.creation(sub);
         }
         txn.put(Tables.HEAD, key, record);
+        if (head == null) {
+            // After the put: a split counts the rows of the head, and must see this one.
+            counts.created(key);
+        }
         txn.put(Tables.LOG, LogRow.key(revision, key), row);
         LeaseKeys.move(txn, key, oldLease, lease);
         addedBytes += StoreSize.of(key.length, record.length);

@@ -32,6 +32,7 @@ public final class RevisionLoader implements AutoCloseable {
         this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
         this.keys = new KeyRows(txn, counts);
         StoreMeta.FORMAT.write(txn, Store.FORMAT);
+        StoreMeta.COUNTS_VERIFIED.write(txn, 1);
     }
 
     /** The transaction under way, for rows of other tables; to be asked for again for each row. */

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The keys and their history on a storage backend. One thread at a time writes: the apply thread, and between its
- * batches the compactor. Any thread reads. Opening reads no data: nothing has to be in memory but two numbers.
+ * batches the compactor. Any thread reads. Opening normally reads no data: nothing has to be in memory but two numbers.
  */
 public final class Store {
     /** The version of the tables' format that this code writes. */
@@ -74,6 +74,7 @@ public final class Store {
         Store store = new Store(backend, tuning);
         store.load();
         store.markFormat();
+        BlockCounts.verify(backend, () -> {});
         return store;
     }
 
@@ -107,6 +108,7 @@ public final class Store {
             generation = generation + 1;
             blocks.clear();
             load();
+            BlockCounts.verify(backend, this::progressed);
         } finally {
             commits.incrementAndGet();
             writer.unlock();

@@ -13,6 +13,8 @@ enum StoreMeta {
     FORMAT("format"),
     /** The format that the tables return to after an {@link UnfinishedRevision}; absent otherwise. */
     FORMAT_BEFORE("format_before"),
+    /** Present once the {@link BlockCounts} are known to be exact. */
+    COUNTS_VERIFIED("counts_verified"),
     /** The term of the last applied entry. */
     TERM("term"),
     /**
