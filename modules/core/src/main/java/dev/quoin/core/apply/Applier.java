@@ -54,7 +54,7 @@ public final class Applier implements StateMachine {
     private final ApplyTimes times;
     private final Recorder recorder;
     private final HeapBudget responses;
-    private final StoreTxn.Listener onCommit = this::committed;
+    private final StoreTxn.Listener onLargeRequest = this::firstPartCommitted;
     private long term;
     private volatile long appliedBytes;
     private volatile boolean installing;
@@ -111,7 +111,7 @@ public final class Applier implements StateMachine {
     @SuppressWarnings("NonAtomicVolatileUpdate") // Only this thread writes appliedBytes.
     private int applyBatch(List<Entry> entries, int from) {
         times.begin();
-        StoreTxn txn = store.begin(onCommit);
+        StoreTxn txn = store.begin(onLargeRequest);
         long termBefore = term;
         long bytes = 0;
         int next = from;
@@ -141,6 +141,11 @@ public final class Applier implements StateMachine {
             pending.termBegun(term);
         }
         return next;
+    }
+
+    private void firstPartCommitted(List<RevisionEvents> earlier, long index) {
+        committed(earlier, index);
+        listener.applyingLargeRequest();
     }
 
     private void committed(List<RevisionEvents> revisions, long index) {

@@ -19,6 +19,9 @@ public interface ApplyListener {
      */
     void applied(long index);
 
+    /** The apply thread has begun a request that may take long. It ends with the next {@link #committed}. */
+    void applyingLargeRequest();
+
     /** A membership change was applied; by the apply thread. */
     void memberChanged(MemberChange change);
 

@@ -1,5 +1,8 @@
 package dev.quoin.core.lease;
 
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import dev.quoin.core.store.LeaseKeys;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
@@ -64,9 +67,9 @@ public final class LeaseScans {
 
     /** Responds with all leases, the first to expire first. The caller must be allowed to read all leased keys. */
     public void list(Call call, Permission permission) {
-        onReader(call, view -> {
+        onReader(call, this::openOnReader, view -> {
             if (permission.isRestricted()) {
-                LeaseTable.forEachLeasedKey(view.backend(), key -> {
+                LeaseKeys.forEachLeased(view.backend(), key -> {
                     requireWanted(call);
                     permission.requireRead(key);
                     return true;
@@ -86,15 +89,41 @@ public final class LeaseScans {
         });
     }
 
+    /**
+     * Checks every key of a lease, on a reader thread if there are many. Called on the call's event loop.
+     *
+     * @param check throws {@link RequestException} to end the call
+     * @param passed runs on the event loop if all keys pass
+     */
+    public void checkKeys(Call call, long id, Consumer<byte[]> check, Runnable passed) {
+        Predicate<byte[]> visitor = key -> {
+            check.accept(key);
+            return true;
+        };
+        boolean checked;
+        try (StoreView view = store.openView()) {
+            // Renewals must not wait for a large request. A key that it has deleted needs no permission.
+            checked = fewKeys(view, id) && LeaseKeys.forEach(view.backend(), id, visitor);
+        }
+        if (checked) {
+            passed.run();
+        } else {
+            onReader(call, store::openView, view -> {
+                LeaseKeys.forEach(view.backend(), id, visitor);
+                call.loop().execute(passed);
+            });
+        }
+    }
+
     /** Adds the keys in this member's store to the leader's response, and sends it. Runs on the call's event loop. */
     void sendWithKeys(Call call, LeaseTimeToLiveResponse time, Permission permission) {
         try (StoreView view = store.openView()) {
-            if (keysFit(view, time.getID(), MAX_LOOP_BYTES)) {
+            if (view.isHead(view.revision()) && fewKeys(view, time.getID())) {
                 sendWithKeys(call, view, time, permission);
                 return;
             }
         }
-        onReader(call, view -> sendWithKeys(call, view, time, permission));
+        onReader(call, this::openOnReader, view -> sendWithKeys(call, view, time, permission));
     }
 
     private void sendWithKeys(Call call, StoreView view, LeaseTimeToLiveResponse time, Permission permission) {
@@ -105,7 +134,7 @@ public final class LeaseScans {
                 .toByteArray();
         response.buffer.append(head, 0, head.length);
         boolean restricted = permission.isRestricted();
-        LeaseTable.forEachKey(view.backend(), time.getID(), key -> {
+        LeaseKeys.forEach(view.backend(), time.getID(), key -> {
             if (restricted) {
                 permission.requireRead(key);
             }
@@ -127,10 +156,10 @@ public final class LeaseScans {
     private void answerWithKeysOnReader(LeaseTimeToLiveResponse time, Completion<byte[]> answer) {
         WireBuffer response = new WireBuffer(0);
         boolean complete;
-        try (StoreView view = store.openView()) {
+        try (StoreView view = openOnReader()) {
             byte[] head = head(view, time).build().toByteArray();
             response.append(head, 0, head.length);
-            complete = LeaseTable.forEachKey(view.backend(), time.getID(), key -> {
+            complete = LeaseKeys.forEach(view.backend(), time.getID(), key -> {
                 response.message(LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, key);
                 return response.size() <= MAX_PEER_BYTES;
             });
@@ -152,17 +181,17 @@ public final class LeaseScans {
                 : time.toBuilder();
     }
 
-    private static boolean keysFit(StoreView view, long id, int maxBytes) {
+    private static boolean fewKeys(StoreView view, long id) {
         int[] bytes = {0};
-        return LeaseTable.forEachKey(view.backend(), id, key -> {
+        return LeaseKeys.forEach(view.backend(), id, key -> {
             bytes[0] += Wire.lengthFieldSize(LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, key.length);
-            return bytes[0] <= maxBytes;
+            return bytes[0] <= MAX_LOOP_BYTES;
         });
     }
 
-    private void onReader(Call call, Consumer<StoreView> scan) {
+    private void onReader(Call call, Supplier<StoreView> views, Consumer<StoreView> scan) {
         boolean accepted = reader.offer(() -> {
-            try (StoreView view = store.openView()) {
+            try (StoreView view = views.get()) {
                 requireWanted(call);
                 scan.accept(view);
             } catch (RuntimeException e) {
@@ -173,6 +202,16 @@ public final class LeaseScans {
         if (!accepted) {
             Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
+    }
+
+    /** The keys of leases have no history, so a view is of use only between large requests. This may wait for one. */
+    private StoreView openOnReader() {
+        StoreView view = store.openView();
+        if (view.isHead(view.revision())) {
+            return view;
+        }
+        view.close();
+        return store.pin().view();
     }
 
     /** Stops a scan if the client has left, the transport is out of memory, or the member is stopping. */

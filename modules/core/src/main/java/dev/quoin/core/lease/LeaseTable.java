@@ -87,33 +87,6 @@ public final class LeaseTable {
         }
     }
 
-    /**
-     * Visits the keys attached to a lease, in order, until the visitor returns false.
-     *
-     * @return true if the visitor accepted all keys
-     */
-    static boolean forEachKey(ReadView view, long id, Predicate<byte[]> visitor) {
-        return forEachKey(view, Keys.ofLong(id), id == -1L ? null : Keys.ofLong(id + 1), visitor);
-    }
-
-    /** Visits the keys attached to any lease. Returns true if the visitor accepted all of them. */
-    static boolean forEachLeasedKey(ReadView view, Predicate<byte[]> visitor) {
-        return forEachKey(view, null, null, visitor);
-    }
-
-    private static boolean forEachKey(
-            ReadView view, byte @Nullable [] from, byte @Nullable [] to, Predicate<byte[]> visitor) {
-        try (Cursor rows = view.cursor(Tables.LEASE_KEY, from, to)) {
-            for (boolean on = rows.first(); on; on = rows.next()) {
-                ByteBuffer row = rows.key();
-                if (!visitor.test(Keys.copy(row.slice(row.position() + Long.BYTES, row.remaining() - Long.BYTES)))) {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-
     private static Row row(long id, ByteBuffer value) {
         int at = value.position();
         return new Row(id, value.getLong(at), value.getLong(at + Long.BYTES));

@@ -243,9 +243,8 @@ public final class Lessor implements AutoCloseable {
         clock.batchStarted();
     }
 
-    /** Records a revocation in the current batch. The apply thread calls this before it deletes the lease's keys. */
+    /** Records a revocation in the current batch. Apply thread only. */
     void revoked(long id) {
-        applying();
         counts.revoked.increment();
         fresh.remove(id);
         gone.add(id);

@@ -66,6 +66,11 @@ final class AppliedEvents implements ApplyListener {
         storage.compactor.committed();
     }
 
+    @Override
+    public void applyingLargeRequest() {
+        storage.lessor.applying();
+    }
+
     // One thread at a time writes the volatile count.
     @SuppressWarnings("NonAtomicVolatileUpdate")
     @Override

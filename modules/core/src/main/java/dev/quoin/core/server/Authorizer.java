@@ -18,6 +18,8 @@ import java.util.function.Consumer;
  * knows of users may be behind; so before it says no, it asks again once it is up to date.
  */
 public final class Authorizer {
+    private static final int MAX_EARLY_KEYS = 256;
+
     private final Authentication authentication;
     private final LoopViews views;
     private final LinearizableReads reads;
@@ -39,10 +41,18 @@ public final class Authorizer {
         return authentication;
     }
 
-    /** The keys that hang on leases, as this member knows them now; used before the caller returns to its loop. */
+    /**
+     * Returns the first keys of each lease, for the early check of a write on its event loop. The check of all keys
+     * follows when the write is applied. Valid until the caller returns to its loop.
+     */
     KeysOfLease keysOfLease(Call call) {
-        return (lease, visitor) ->
-                LeaseKeys.forEach(views.current(call.loop()).backend(), lease, Long.MAX_VALUE, visitor);
+        return (lease, visitor) -> {
+            int[] left = {MAX_EARLY_KEYS};
+            LeaseKeys.forEach(views.current(call.loop()).backend(), lease, key -> {
+                visitor.accept(key);
+                return --left[0] > 0;
+            });
+        };
     }
 
     /** Passes a request on whose caller may do everything. */

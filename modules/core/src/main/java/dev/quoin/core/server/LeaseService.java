@@ -148,24 +148,28 @@ public final class LeaseService {
 
         @Override
         public void onMessage(ByteBuffer message) {
-            LeaseKeepAliveRequest request;
             try {
-                request = Decoding.parse(() -> LeaseKeepAliveRequest.parseFrom(message));
-                requireRenewal(request.getID());
+                LeaseKeepAliveRequest request = Decoding.parse(() -> LeaseKeepAliveRequest.parseFrom(message));
+                reasons.incrementAndGet();
+                if (authorizer.areNeeded()) {
+                    renewIfPermitted(request);
+                } else {
+                    times.renew(call, request, this::renewed);
+                }
             } catch (IllegalArgumentException | RequestException e) {
                 Answers.fail(call, e);
-                return;
             }
-            reasons.incrementAndGet();
-            times.renew(call, request, this::renewed);
         }
 
-        /** A lease keeps its keys alive: so who renews it must be one who may write them. */
-        private void requireRenewal(long lease) {
-            if (authorizer.areNeeded()) {
-                Access access = authorizer.authentication().access(call);
-                access.requireUser();
-                RequestRules.lease(access, lease, authorizer.keysOfLease(call));
+        /** A renewal keeps the keys of the lease alive, so it needs the permission to write all of them. */
+        private void renewIfPermitted(LeaseKeepAliveRequest request) {
+            Access access = authorizer.authentication().access(call);
+            access.requireUser();
+            Runnable renew = () -> times.renew(call, request, this::renewed);
+            if (access.isAdmin()) {
+                renew.run();
+            } else {
+                scans.checkKeys(call, request.getID(), access::requireWrite, renew);
             }
         }
 

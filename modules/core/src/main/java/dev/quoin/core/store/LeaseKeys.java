@@ -6,7 +6,7 @@ import dev.quoin.api.storage.WriteTxn;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Which keys hang on which lease: rows of eight bytes of lease id and the user key. */
 public final class LeaseKeys {
@@ -24,20 +24,28 @@ public final class LeaseKeys {
         }
     }
 
-    /** The keys of a lease, in order. */
-    public static List<byte[]> of(ReadView view, long lease) {
-        List<byte[]> keys = new ArrayList<>();
-        forEach(view, lease, Long.MAX_VALUE, keys::add);
-        return keys;
+    /**
+     * Visits the keys of a lease in ascending order, until the visitor returns false.
+     *
+     * @return true if the visitor accepted all keys
+     */
+    public static boolean forEach(ReadView view, long lease, Predicate<byte[]> visitor) {
+        return visit(cursor(view, lease, Keys.EMPTY), visitor);
     }
 
-    /** Visits the first keys of a lease in ascending order, at most {@code limit} of them. */
-    public static void forEach(ReadView view, long lease, long limit, Consumer<byte[]> visitor) {
-        try (Cursor rows = cursor(view, lease, Keys.EMPTY)) {
-            long visited = 0;
-            for (boolean on = rows.first(); on && visited++ < limit; on = rows.next()) {
-                visitor.accept(key(rows.key()));
+    /** Visits the keys of all leases, like {@link #forEach}. */
+    public static boolean forEachLeased(ReadView view, Predicate<byte[]> visitor) {
+        return visit(view.cursor(Tables.LEASE_KEY, null, null), visitor);
+    }
+
+    private static boolean visit(Cursor rows, Predicate<byte[]> visitor) {
+        try (rows) {
+            for (boolean on = rows.first(); on; on = rows.next()) {
+                if (!visitor.test(key(rows.key()))) {
+                    return false;
+                }
             }
+            return true;
         }
     }
 

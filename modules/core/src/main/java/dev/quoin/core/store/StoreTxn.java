@@ -66,11 +66,17 @@ public final class StoreTxn extends StoreView {
 
     private byte @Nullable [] lastHead;
 
-    /** Receives the earlier requests of a batch, which are committed with the first part of a large request. */
+    /** Learns that a request is large. */
     @FunctionalInterface
     public interface Listener {
-        /** Called on the apply thread, after the commit. Must not write to the store. */
-        void committed(List<RevisionEvents> revisions, long appliedIndex);
+        /**
+         * Called on the apply thread, and must not write to the store. The earlier requests of the batch, if there are
+         * any, were committed together with the first part.
+         *
+         * @param revisions the revisions of those requests
+         * @param appliedIndex the last log entry before the large request
+         */
+        void firstPartCommitted(List<RevisionEvents> revisions, long appliedIndex);
     }
 
     StoreTxn(Store store, WriteTxn txn, KnownBlocks blocks, int partBytes, Listener listener) {
@@ -209,9 +215,10 @@ public final class StoreTxn extends StoreView {
 
     /** Visits the keys that are attached to a lease, in ascending order. The visitor must not write. */
     public void forEachKeyOf(long lease, Consumer<byte[]> visitor) {
-        LeaseKeys.forEach(txn, lease, Long.MAX_VALUE, key -> {
+        LeaseKeys.forEach(txn, lease, key -> {
             store.progressed();
             visitor.accept(key);
+            return true;
         });
     }
 
@@ -253,7 +260,8 @@ public final class StoreTxn extends StoreView {
         if (requestBytes <= partBytes) {
             return;
         }
-        if (!isLarge) {
+        boolean isFirstPart = !isLarge;
+        if (isFirstPart) {
             isLarge = true;
             events = new ArrayList<>();
             places.clear();
@@ -262,14 +270,13 @@ public final class StoreTxn extends StoreView {
         requestAddedBytes += rows.takeAddedBytes();
         requestBytes = 0;
         batchBytes = 0;
-        long committedIndex = store.backend().appliedIndex();
-        long index = Math.max(appliedIndex, committedIndex);
+        long index = Math.max(appliedIndex, store.backend().appliedIndex());
         List<RevisionEvents> earlier = store.commitPart(this, index);
         txn = store.backend().begin();
         counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
         rows = new KeyRows(txn, counts);
-        if (index > committedIndex || !earlier.isEmpty()) {
-            listener.committed(earlier, index);
+        if (isFirstPart) {
+            listener.firstPartCommitted(earlier, index);
         }
     }
 

@@ -99,6 +99,7 @@ class LessorTest {
         grant(7, 60);
         grant(8, 5);
         StoreTxn txn = store.begin();
+        lessor.applying();
         writes.revoke(txn, 7);
         // Renewals that need the apply thread cannot complete meanwhile.
         runSeconds(20);
@@ -117,6 +118,7 @@ class LessorTest {
         grant(7, 2);
         runSeconds(3);
         StoreTxn txn = store.begin();
+        lessor.applying();
         writes.revoke(txn, 7);
         runSeconds(20);
         commit(txn);
