@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the stored Raft configuration with the member table. One transaction changes both, so they differ only if
- * an earlier version of Quoin took the voters of a backup from an etcd database. Such a member counts the wrong quorum.
+ * Compares the stored Raft configuration with the member table. One transaction changes both, so they differ only if an
+ * earlier version of Quoin took the voters of a backup from an etcd database. Such a member counts the wrong quorum.
  * Its log may have diverged already, so correcting the configuration would not be safe.
  */
 public final class StoredMembership {

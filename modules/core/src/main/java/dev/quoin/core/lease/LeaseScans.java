@@ -1,8 +1,5 @@
 package dev.quoin.core.lease;
 
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import dev.quoin.core.store.LeaseKeys;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
@@ -14,6 +11,7 @@ import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.read.LocalState;
 import dev.quoin.core.read.Readers;
+import dev.quoin.core.store.LeaseKeys;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.wire.Wire;
@@ -26,6 +24,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Builds the responses that grow with the data: the list of leases, and the keys of a lease.

@@ -7,7 +7,6 @@ import dev.quoin.core.store.Keys;
 import dev.quoin.core.store.Tables;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

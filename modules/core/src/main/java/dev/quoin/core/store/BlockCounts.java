@@ -1,8 +1,8 @@
 package dev.quoin.core.store;
 
+import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
-import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.store.KnownBlocks.Block;
 import java.nio.ByteBuffer;
@@ -65,7 +65,9 @@ final class BlockCounts {
                 boolean onKey = keys.first();
                 // The first block may have no row.
                 byte[] start = Keys.EMPTY;
-                for (boolean onBlock = blocks.seek(Keys.after(row(start))); start != null; onBlock = onBlock && blocks.next()) {
+                for (boolean onBlock = blocks.seek(Keys.after(row(start)));
+                        start != null;
+                        onBlock = onBlock && blocks.next()) {
                     byte[] end = onBlock ? firstKey(blocks.key()) : null;
                     long count = 0;
                     for (; onKey && (end == null || Keys.compare(keys.key(), end) < 0); onKey = keys.next()) {

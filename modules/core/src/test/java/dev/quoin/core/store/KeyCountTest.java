@@ -51,9 +51,15 @@ class KeyCountTest {
         try (WriteTxn txn = backend.begin()) {
             try (Cursor blocks = txn.cursor(Tables.COUNT, null, null)) {
                 blocks.first();
-                txn.put(Tables.COUNT, Keys.copy(blocks.key()), Keys.ofLong(blocks.value().getLong(0) - 1));
+                txn.put(
+                        Tables.COUNT,
+                        Keys.copy(blocks.key()),
+                        Keys.ofLong(blocks.value().getLong(0) - 1));
                 blocks.last();
-                txn.put(Tables.COUNT, Keys.copy(blocks.key()), Keys.ofLong(blocks.value().getLong(0) + 1));
+                txn.put(
+                        Tables.COUNT,
+                        Keys.copy(blocks.key()),
+                        Keys.ofLong(blocks.value().getLong(0) + 1));
             }
             txn.delete(Tables.META, "counts_verified".getBytes(UTF_8));
             txn.commit(1);

@@ -81,7 +81,9 @@ class RestoredClusterIT {
         start(peer.server(), ALL);
         nodes.values().forEach(Node::kill);
         nodes.clear();
-        nodes.put("m1", spec("m1", peer.server()).flag("--force-new-cluster", "true").start());
+        nodes.put(
+                "m1",
+                spec("m1", peer.server()).flag("--force-new-cluster", "true").start());
         importMember("m1");
         start(quoin, List.of("m1"));
         members.putThroughAll("alone");
