@@ -65,9 +65,12 @@ public final class KeyPrefixes {
 
     /** Those with the most requests. */
     public List<Count> busiest() {
+        // Each counter is read once, because a sort fails if its keys change meanwhile.
         return counts.values().stream()
-                .sorted(Comparator.comparingLong(Count::requests).reversed())
+                .map(count -> Map.entry(count, count.requests()))
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .limit(shown)
+                .map(Map.Entry::getKey)
                 .toList();
     }
 

@@ -100,12 +100,13 @@ public final class Store {
      *
      * @param swap puts the new content in place; if it throws, the old content must still be there
      */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // The writer's lock is held.
     public void replace(Runnable swap) {
         writer.lock();
         commits.incrementAndGet();
         try {
             swap.run();
-            generation = generation + 1;
+            generation++;
             blocks.clear();
             load();
             BlockCounts.verify(backend, this::progressed);
@@ -328,9 +329,9 @@ public final class Store {
 
     /** Discards the uncommitted writes of a batch. Committed parts of a request are rolled back at the next open. */
     public void rollback(StoreTxn batch) {
-        try (WriteTxn txn = batch.tables()) {
+        try {
             blocks.clear();
-            txn.close();
+            batch.tables().close();
         } finally {
             writer.unlock();
         }
