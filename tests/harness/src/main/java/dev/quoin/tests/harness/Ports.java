@@ -1,5 +1,7 @@
 package dev.quoin.tests.harness;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -17,6 +19,9 @@ public record Ports(int client, int peer) {
     private static final int FIRST_PORT = 10_000;
     /** From here on Linux chooses ports for outgoing connections. */
     private static final int EPHEMERAL_PORTS = 32_768;
+
+    /** A port stays unbound until its server starts, so a successful bind does not prove that it is unassigned. */
+    private static final Set<Integer> ASSIGNED = ConcurrentHashMap.newKeySet();
 
     /** Two ports that nobody listens on at this moment. Both are held until both are known, so that they differ. */
     public static Ports free() {
@@ -44,6 +49,12 @@ public record Ports(int client, int peer) {
     private static ServerSocket bind() throws IOException {
         while (true) {
             int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, EPHEMERAL_PORTS);
+            if (ASSIGNED.size() > (EPHEMERAL_PORTS - FIRST_PORT) / 2) {
+                ASSIGNED.clear();
+            }
+            if (!ASSIGNED.add(port)) {
+                continue;
+            }
             try {
                 return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
             } catch (BindException taken) {
