@@ -12,11 +12,18 @@ import java.io.IOException;
 final class Durability {
     private static final int STEPS = 10;
 
+    /**
+     * Each report is itself a record. If only such records follow, the next report must wait for more of them than
+     * there are members, or the reports would trigger each other forever.
+     */
+    private static final int MIN_IDLE_STEP = 64;
+
     private final PlaceKeeper place;
     private final History history;
     private final long step;
     private long durable;
     private long told;
+    private long toldIndex;
 
     /** @param kept how many records members keep for each other */
     Durability(PlaceKeeper place, History history, long kept) {
@@ -38,13 +45,15 @@ final class Durability {
         boolean all = durable >= progress.applied();
         long position = all ? progress.position() : progress.numbering().positionOf(durable);
         long index = Math.min(durable, progress.applied());
-        if (index > place.now().index() || position - place.now().position() >= step) {
+        long idleStep = Math.max(step, MIN_IDLE_STEP);
+        if (index > place.now().index() || position - place.now().position() >= idleStep) {
             place.durable(index, position, history.at(position));
         }
-        if (position - told < step) {
+        if (position - told < (index > toldIndex ? step : idleStep)) {
             return 0;
         }
         told = position;
+        toldIndex = index;
         return position;
     }
 }

@@ -63,6 +63,20 @@ class SlowSnapshotTest {
     }
 
     @Test
+    void durabilityReportsDoNotTriggerEachOther() {
+        SimCluster cluster = new SimCluster(
+                simulation,
+                log.under(new SharedLogEngineProvider()),
+                Map.of("snapshot-catchup-entries", Long.toString(KEPT)),
+                3);
+        cluster.startAll();
+        cluster.awaitLeader();
+        writeAndTrim(cluster);
+        // The log was trimmed after 30 commands and a few records per second from the leader.
+        assertThat(cluster.member(1).node().status().firstIndex()).isLessThan(500);
+    }
+
+    @Test
     void keepsLogWhileMemberCatchesUpAfterSnapshot() {
         Trimmer trimmer = trimmerAfterSnapshotAt(100);
         for (int minute = 1; minute <= 8; minute++) {
