@@ -13,6 +13,8 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +22,9 @@ import org.slf4j.LoggerFactory;
 /** What all calls of the gateway have in common: who asks what until when. */
 abstract class HttpCall implements Call {
     private static final Logger LOG = LoggerFactory.getLogger(HttpCall.class);
+
+    /** A larger response would keep the event loop from its other connections for more than a few milliseconds. */
+    private static final int MAX_CONVERTED_ON_LOOP = 64 << 10;
 
     private final CallHead head;
     private final LoopQueue loop;
@@ -75,8 +80,28 @@ abstract class HttpCall implements Call {
         return loop;
     }
 
-    /** A response as JSON. */
-    final String json(ByteBuffer message) {
+    /**
+     * Converts a response to JSON, and passes the result to {@code then} on the event loop. A small response is done
+     * before this returns. A large one is converted on a virtual thread; a call has at most one of those at a time.
+     *
+     * @param encode turns the text into the form in which it is sent
+     */
+    final <T> void convert(ByteBuffer message, Function<String, T> encode, Consumer<T> then) {
+        if (message.remaining() <= MAX_CONVERTED_ON_LOOP) {
+            then.accept(encode.apply(json(message)));
+            return;
+        }
+        Thread.ofVirtual().name("json").start(() -> {
+            try {
+                T encoded = encode.apply(json(message));
+                loop.execute(() -> then.accept(encoded));
+            } catch (RuntimeException | Error e) {
+                loop.execute(() -> handlerFailed(e));
+            }
+        });
+    }
+
+    private String json(ByteBuffer message) {
         try {
             Message response =
                     head.method().response().getParserForType().parseFrom(CodedInputStream.newInstance(message));

@@ -27,6 +27,10 @@ final class StreamCall extends HttpCall implements Runnable {
     private volatile boolean closed;
     private volatile boolean full;
     private boolean running;
+
+    /** True while a response is converted. Later ones wait in the outbox, which keeps their order. */
+    private boolean converting;
+
     private boolean over;
 
     /** The end of a call, behind its last response. */
@@ -142,7 +146,8 @@ final class StreamCall extends HttpCall implements Runnable {
     }
 
     private void write() {
-        for (Object next = outbox.poll(); next != null; next = outbox.poll()) {
+        while (!converting && !outbox.isEmpty()) {
+            Object next = outbox.poll();
             if (over) {
                 continue;
             }
@@ -152,9 +157,18 @@ final class StreamCall extends HttpCall implements Runnable {
                 sink.end(end.code(), end.message());
             } else if (next instanceof ByteBuffer message) {
                 int size = message.remaining();
-                sink.send(json(message)).addListener(left -> left(size));
+                converting = true;
+                convert(message, json -> json, json -> converted(json, size));
             }
         }
+    }
+
+    private void converted(String json, int size) {
+        converting = false;
+        if (!over) {
+            sink.send(json).addListener(left -> left(size));
+        }
+        run();
     }
 
     /** A response has left. */

@@ -9,6 +9,7 @@ import dev.quoin.transport.http.wire.Exchange;
 import dev.quoin.transport.http.wire.RequestBody;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
+import io.netty.buffer.Unpooled;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringReader;
@@ -33,6 +34,9 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
     private @Nullable ByteBuf body;
 
     private boolean over;
+
+    /** True while the response is converted. Its memory then stays counted, even if the client goes away. */
+    private boolean converting;
 
     // Of whoever answers, until the answer is handed to the loop.
     private @Nullable ByteBuffer response;
@@ -127,17 +131,20 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
             over = true;
             setCancelled();
             release();
-            memory.end();
+            if (!converting) {
+                memory.end();
+            }
         }
     }
 
     @Override
     void endFromOutside(StatusCode outer, String message) {
+        // Also after the client has gone: a conversion that fails ends here.
+        memory.end();
         if (!over) {
             over = true;
             setCancelled();
             release();
-            memory.end();
             ErrorJson.answer(exchange, outer, message);
         }
     }
@@ -191,16 +198,28 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
         if (over) {
             return;
         }
-        over = true;
         release();
         ByteBuffer message = response;
         response = null;
         if (code != StatusCode.OK || message == null) {
+            over = true;
             ErrorJson.answer(exchange, code, text);
+            exchange.whenSent(memory::end);
         } else {
-            exchange.addHeader("Grpc-Metadata-Content-Type", "application/grpc");
-            exchange.respond(200, Gateway.JSON, json(message));
+            converting = true;
+            convert(message, json -> json.getBytes(StandardCharsets.UTF_8), this::respond);
         }
+    }
+
+    private void respond(byte[] json) {
+        converting = false;
+        if (over) {
+            memory.end();
+            return;
+        }
+        over = true;
+        exchange.addHeader("Grpc-Metadata-Content-Type", "application/grpc");
+        exchange.respond(200, Gateway.JSON, Unpooled.wrappedBuffer(json));
         exchange.whenSent(memory::end);
     }
 
