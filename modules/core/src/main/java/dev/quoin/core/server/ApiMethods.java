@@ -33,6 +33,7 @@ public final class ApiMethods implements ApiHandler {
     private final ArrivingTokens arriving;
     private final CallObservers observers;
     private final ApiMeters meters;
+    private final RequestCopies copies = new RequestCopies();
 
     /**
      * Every call passes these.
@@ -118,10 +119,13 @@ public final class ApiMethods implements ApiHandler {
     }
 
     private void serveLater(EtcdMethods method, UnaryMethod handler, Call call, ByteBuffer request) {
-        ByteBuffer copy = ByteBuffer.allocate(request.remaining())
-                .put(request.duplicate())
-                .flip();
+        ByteBuffer copy = copies.copy(request);
+        if (copy == null) {
+            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            return;
+        }
         boolean waits = arriving.await(call, () -> {
+            copies.release(copy);
             try {
                 permitted(method, handler, call, copy);
             } catch (RuntimeException e) {
@@ -129,6 +133,7 @@ public final class ApiMethods implements ApiHandler {
             }
         });
         if (!waits) {
+            copies.release(copy);
             Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
     }

@@ -1,6 +1,8 @@
 package dev.quoin.core.server;
 
+import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.answer.Answers;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.auth.identity.Authentication;
 import dev.quoin.core.auth.rules.Access;
@@ -9,6 +11,7 @@ import dev.quoin.core.caller.Caller;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.read.LoopViews;
 import dev.quoin.core.store.LeaseKeys;
+import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -23,6 +26,7 @@ public final class Authorizer {
     private final Authentication authentication;
     private final LoopViews views;
     private final LinearizableReads reads;
+    private final RequestCopies copies = new RequestCopies();
 
     /** With what is needed for asking again. */
     public Authorizer(Authentication authentication, LoopViews views, LinearizableReads reads) {
@@ -74,10 +78,15 @@ public final class Authorizer {
             then.accept(caller, request);
             return;
         }
-        ByteBuffer copy = ByteBuffer.allocate(request.remaining())
-                .put(request.duplicate())
-                .flip();
-        reads.begin(call, () -> checkAgain(call, copy, needs, then));
+        ByteBuffer copy = copies.copy(request);
+        if (copy == null) {
+            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            return;
+        }
+        reads.begin(call.loop(), Priority.NORMAL, () -> checkAgain(call, copy, needs, then), error -> {
+            copies.release(copy);
+            Answers.fail(call, error);
+        });
     }
 
     private boolean isPermitted(Caller caller, Consumer<Access> needs) {
@@ -91,8 +100,16 @@ public final class Authorizer {
 
     private void checkAgain(
             Call call, ByteBuffer request, Consumer<Access> needs, BiConsumer<Caller, ByteBuffer> then) {
-        Caller caller = authentication.of(call);
-        needs.accept(authentication.access(caller));
-        then.accept(caller, request);
+        copies.release(request);
+        if (call.isCancelled()) {
+            return;
+        }
+        try {
+            Caller caller = authentication.of(call);
+            needs.accept(authentication.access(caller));
+            then.accept(caller, request);
+        } catch (RuntimeException e) {
+            Answers.fail(call, e);
+        }
     }
 }

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.protocol.auth.UserAddOptions;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AuthEnableRequest;
+import dev.quoin.protocol.rpc.AuthUserAddRequest;
+import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.PutRequest;
@@ -119,6 +123,34 @@ class WriteAdmissionTest {
         runFor(Duration.ofSeconds(1));
 
         assertThat(count("leased")).isOne();
+    }
+
+    @Test
+    void boundsWritesThatWaitForSecondPermissionCheck() {
+        fixture.ask(
+                EtcdMethods.AUTH_USER_ADD,
+                AuthUserAddRequest.newBuilder()
+                        .setName("root")
+                        .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
+                        .build());
+        fixture.ask(
+                EtcdMethods.AUTH_USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
+        fixture.ask(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+
+        for (int round = 0; round < 2; round++) {
+            fixture.log().holdBarriers();
+            List<RecordedCall> calls = largePuts(12);
+            runFor(Duration.ofMillis(100));
+            fixture.log().releaseBarriers();
+            runFor(Duration.ofMillis(100));
+
+            assertThat(calls.getFirst().text()).isEqualTo("etcdserver: user name is empty");
+            assertThat(calls.getLast().text()).isEqualTo("etcdserver: too many requests");
+        }
     }
 
     private void grantLease(long seconds) {

@@ -1,0 +1,27 @@
+package dev.quoin.core.server;
+
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Bounds the heap for requests that wait until this member knows their token or their permissions. Thread-safe. */
+final class RequestCopies {
+    private static final long MAX_BYTES = 8 << 20;
+
+    private final AtomicLong bytes = new AtomicLong();
+
+    /** Returns a copy that must be {@linkplain #release released}, or null if the limit has been reached. */
+    @Nullable
+    ByteBuffer copy(ByteBuffer request) {
+        int size = request.remaining();
+        if (bytes.getAndAdd(size) >= MAX_BYTES) {
+            bytes.addAndGet(-size);
+            return null;
+        }
+        return ByteBuffer.allocate(size).put(request.duplicate()).flip();
+    }
+
+    void release(ByteBuffer copy) {
+        bytes.addAndGet(-copy.capacity());
+    }
+}
