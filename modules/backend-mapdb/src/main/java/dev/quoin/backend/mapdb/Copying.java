@@ -14,6 +14,10 @@ import org.mapdb.Store;
  * once it takes the place of the old trees. For the thread of a sync.
  */
 final class Copying {
+
+    /** Writing a record takes about as long as writing this many more bytes. */
+    private static final int RECORD_WORK = 256;
+
     private final WritableVolume volume;
     private final Trees from;
     private final Trees to;
@@ -28,20 +32,31 @@ final class Copying {
         this.to = Trees.writable(volume, false, from.names(), config.tuning());
     }
 
-    /** Copies some records; returns true when all are copied. */
-    boolean step(long records) {
-        long left = records;
+    /** Returns the work of writing a record, in bytes. */
+    static long work(byte[] key, long valueBytes) {
+        return RECORD_WORK + key.length + valueBytes;
+    }
+
+    /** Copies records for about so much {@link #work}, and returns true when all are copied. */
+    boolean step(long work) {
+        long left = work;
         while (tree < from.all().size()) {
             BTreeMap<byte[], byte[]> source = from.all().get(tree);
             Iterator<Map.Entry<byte[], byte[]>> entries =
                     last == null ? source.entryIterator() : source.entryIterator(last, false, null, false);
-            for (; entries.hasNext(); left--) {
-                if (left == 0) {
+            while (entries.hasNext()) {
+                if (left <= 0) {
                     return false;
                 }
                 Map.Entry<byte[], byte[]> entry = entries.next();
                 last = entry.getKey();
-                byte[] value = Values.copy(from.store(), to.store(), entry.getValue());
+                byte[] value = entry.getValue();
+                if (Values.isApart(value)) {
+                    byte[] content = Values.loadApart(from.store(), value);
+                    left -= content.length;
+                    value = Values.store(to.store(), content);
+                }
+                left -= work(last, value.length);
                 to.all().get(tree).put(last, value);
             }
             tree++;
@@ -58,10 +73,12 @@ final class Copying {
         }
     }
 
-    /** Puts or removes a record, and frees what a large value before took. */
-    static void put(BTreeMap<byte[], byte[]> tree, Store store, byte[] key, byte[] value) {
+    /** Puts or removes a record, frees the previous value, and returns whether there was one. */
+    static boolean put(BTreeMap<byte[], byte[]> tree, Store store, byte[] key, byte[] value) {
         boolean remove = value == PendingWrites.REMOVED;
-        Values.free(store, remove ? tree.remove(key) : tree.put(key, Values.store(store, value)));
+        byte[] previous = remove ? tree.remove(key) : tree.put(key, Values.store(store, value));
+        Values.free(store, previous);
+        return previous != null;
     }
 
     WritableVolume volume() {

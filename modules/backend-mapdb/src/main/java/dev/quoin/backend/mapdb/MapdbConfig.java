@@ -22,8 +22,8 @@ record MapdbConfig(long memtableSize, int dirtyPages, Tuning tuning) {
                     ConfigRange.between("64KiB", "16GiB"))
             .size(
                     "write-cache-size",
-                    MemoryShare.atMostDefault(MemoryPart.HEAP, 8),
-                    "32MiB",
+                    MemoryShare.atMostDefault(MemoryPart.HEAP, 16),
+                    "4MiB",
                     "Heap for the pages that a sync changes.",
                     ConfigRange.between("64KiB", "4GiB"))
             .build();

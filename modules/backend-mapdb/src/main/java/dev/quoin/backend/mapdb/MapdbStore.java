@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The engine below the memtable: MapDB on a space of pages. Readers share one MapDB for each state, which no writer
@@ -25,6 +26,10 @@ final class MapdbStore implements BaseStore {
     private final DirectoryLock lock;
     private final PageSpace space;
     private final Writer writer;
+
+    /** Guards the writer. Fair, so that a sync gets its turn between two steps of a defragmentation. */
+    private final ReentrantLock writing = new ReentrantLock(true);
+
     private final List<String> tables;
     private volatile Reading reading;
 
@@ -88,9 +93,12 @@ final class MapdbStore implements BaseStore {
 
     @Override
     public void apply(Memtable writes, long appliedIndex) {
-        synchronized (writer) {
+        writing.lock();
+        try {
             writer.apply(writes, appliedIndex);
             reading = newReading();
+        } finally {
+            writing.unlock();
         }
     }
 
@@ -99,9 +107,12 @@ final class MapdbStore implements BaseStore {
     public void reclaim() {
         boolean more = true;
         while (more) {
-            synchronized (writer) {
+            writing.lock();
+            try {
                 more = writer.reclaimStep();
                 reading = newReading();
+            } finally {
+                writing.unlock();
             }
         }
     }
@@ -130,7 +141,8 @@ final class MapdbStore implements BaseStore {
     @Override
     public void checkpoint(Path target) {
         Path copy = target.toAbsolutePath().normalize();
-        synchronized (writer) {
+        writing.lock();
+        try {
             try {
                 Files.createDirectory(copy);
                 Files.copy(directory.resolve(NAME), copy.resolve(NAME));
@@ -141,6 +153,8 @@ final class MapdbStore implements BaseStore {
             } catch (IOException e) {
                 throw StorageErrors.of(copy, e);
             }
+        } finally {
+            writing.unlock();
         }
     }
 

@@ -269,26 +269,34 @@ final class PageSpace implements AutoCloseable {
     /**
      * Moves pages from the end of the file to free places in front, and cuts the end off; as far as no reader needs
      * what was there.
+     *
+     * @return true if it is done; false if it stopped after {@code maxPages} and should be called again
      */
-    void pack() {
+    boolean pack(long maxPages) {
         recycle();
         PageTable table = state.table;
         PageTable.Change change = table.new Change();
-        change.touchAll();
         BitSet replaced = new BitSet();
         long target = usedPages();
-        for (long page = 0; page < (long) table.blocks() * PageTable.BLOCK; page++) {
+        long moved = 0;
+        for (long page = 0; page < (long) table.blocks() * PageTable.BLOCK && moved < maxPages; page++) {
             long entry = table.entry(page);
             if (entry != 0 && PageTable.filePage(entry) >= target) {
                 long at = allocate();
                 change.set(page, PageTable.entry(at, write(at, read(entry).asByteBuffer())));
                 replaced.set((int) PageTable.filePage(entry));
+                moved++;
             }
+        }
+        boolean done = moved < maxPages;
+        if (done) {
+            change.touchAll();
         }
         Superblock root = state.root;
         commit(change, root.length(), root.appliedIndex(), replaced, false);
         recycle();
         cutOff();
+        return done;
     }
 
     private synchronized void cutOff() {

@@ -31,12 +31,16 @@ final class Values {
         if (stored[0] == INLINE) {
             return ByteBuffer.wrap(stored, 1, stored.length - 1).slice();
         }
-        return ByteBuffer.wrap(store.get(record(stored), Serializer.BYTE_ARRAY_NOSIZE));
+        return ByteBuffer.wrap(loadApart(store, stored));
     }
 
-    /** Takes a stored value over from one store to another. */
-    static byte[] copy(Store from, Store to, byte[] stored) {
-        return stored[0] == INLINE ? stored : store(to, from.get(record(stored), Serializer.BYTE_ARRAY_NOSIZE));
+    /** Returns true if the value is in a record of its own. */
+    static boolean isApart(byte[] stored) {
+        return stored[0] == APART;
+    }
+
+    static byte[] loadApart(Store store, byte[] stored) {
+        return store.get(record(stored), Serializer.BYTE_ARRAY_NOSIZE);
     }
 
     /** Frees the record of a value that was replaced or removed. */

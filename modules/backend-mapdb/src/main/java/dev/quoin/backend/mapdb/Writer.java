@@ -21,10 +21,19 @@ final class Writer {
     /** They are also copied when only this part of their space is in use, which is soon done. */
     private static final int EMPTIED = 4;
 
-    /** A copy goes on by so many records for each that is written, so that it ends before much is written. */
-    private static final int COPIED_FOR_EACH = 4;
+    /** They are not copied while fewer than one in so many writes removes or replaces a record, as in a bulk load. */
+    private static final int WRITES_PER_OBSOLETE = 8;
 
-    private static final int LEAST_COPIED = 4096;
+    /**
+     * A sync copies this multiple of the {@link Copying#work} that it wrote. More than 1, so that a copy catches up
+     * with appends; and small, because commits wait for the sync.
+     */
+    private static final int COPIED_FOR_EACH = 2;
+
+    private static final int LEAST_COPIED = 2 << 20;
+
+    /** A sync moves at most this many pages (32 MiB) from the end of the file. */
+    private static final int PACK_STEP = 8192;
 
     /** A volume has little room where less is free than so many times what is kept back for deletions. */
     private static final int TIGHT_AT = 3;
@@ -36,6 +45,15 @@ final class Writer {
     private Trees trees;
     private @Nullable Copying copying;
     private volatile long freeBytes;
+
+    /** The steps that packing may still take. Bounded, because concurrent writes can keep using the end of the file. */
+    private long packSteps;
+
+    private boolean reclaimIsPacking;
+
+    // Since the last copy, or since the store was opened.
+    private long recordsWritten;
+    private long recordsObsoleted;
 
     Writer(PageSpace space, MapdbConfig config, List<String> tables) {
         this.space = space;
@@ -62,18 +80,18 @@ final class Writer {
     void apply(Memtable writes, long appliedIndex) {
         space.recycle();
         boolean copies = copying != null;
-        long count;
+        long work;
         try {
-            count = change(writes, appliedIndex);
+            work = change(writes, appliedIndex);
         } catch (StorageException e) {
             if (!copies || e.kind() != StorageException.Kind.FULL) {
                 throw e;
             }
             // the copy took the room, and has been given up
-            count = change(writes, appliedIndex);
+            work = change(writes, appliedIndex);
         }
         try {
-            copy(count);
+            copy(work);
         } catch (StorageException e) {
             if (e.kind() != StorageException.Kind.FULL) {
                 throw e;
@@ -84,11 +102,11 @@ final class Writer {
 
     private long change(Memtable writes, long appliedIndex) {
         try {
-            long count = write(writes);
+            long work = write(writes);
             trees.db().commit();
             volume.commit(appliedIndex);
             freeBytes = trees.freeBytes();
-            return count;
+            return work;
         } catch (StorageException e) {
             reopen();
             throw e;
@@ -96,23 +114,26 @@ final class Writer {
     }
 
     private long write(Memtable writes) {
-        long[] count = new long[1];
+        long[] work = new long[1];
         Copying copy = copying;
         for (int ordinal = 0; ordinal < writes.tables(); ordinal++) {
             int table = ordinal;
             writes.forEach(ordinal, (key, value) -> {
-                count[0]++;
-                Copying.put(trees.of(table), trees.store(), key, value);
+                work[0] += Copying.work(key, value.length);
+                recordsWritten++;
+                if (Copying.put(trees.of(table), trees.store(), key, value)) {
+                    recordsObsoleted++;
+                }
                 if (copy != null) {
                     copy.write(table, key, value);
                 }
             });
         }
-        return count[0];
+        return work[0];
     }
 
     private void copy(long written) {
-        if (copying == null && isWorthCopying()) {
+        if (copying == null && packSteps == 0 && isWorthCopying()) {
             copying = new Copying(space, config, trees);
         }
         if (copying != null) {
@@ -120,6 +141,9 @@ final class Writer {
         }
         // A reader may have kept the end of the file when its pages were last given back.
         if (copying == null && space.freePages() > space.usedPages() && isTight()) {
+            beginPacking();
+        }
+        if (packSteps > 0) {
             pack();
         }
     }
@@ -133,14 +157,15 @@ final class Writer {
     private boolean isWorthCopying() {
         long used = space.usedPages();
         long live = inUseBytes();
-        boolean grown = used > GROWN * space.state().root().copiedPages() + LEAST_PAGES;
+        boolean grown = used > GROWN * space.state().root().copiedPages() + LEAST_PAGES
+                && recordsObsoleted * WRITES_PER_OBSOLETE > recordsWritten;
         boolean emptied = used > LEAST_PAGES && live < used * PageFile.SIZE / EMPTIED;
         long room = space.directory().toFile().getUsableSpace() + space.freePages() * PageFile.SIZE;
         return (grown || emptied) && live < room;
     }
 
-    private boolean copy(Copying copy, long records) {
-        if (!copy.step(records)) {
+    private boolean copy(Copying copy, long work) {
+        if (!copy.step(work)) {
             return false;
         }
         copy.trees().db().commit();
@@ -149,8 +174,10 @@ final class Writer {
         trees = copy.trees();
         freeBytes = trees.freeBytes();
         copying = null;
+        recordsWritten = 0;
+        recordsObsoleted = 0;
         if (space.freePages() > space.usedPages()) {
-            pack();
+            beginPacking();
         }
         return true;
     }
@@ -159,28 +186,46 @@ final class Writer {
     boolean reclaimStep() {
         space.recycle();
         try {
-            Copying copy = copying == null ? new Copying(space, config, trees) : copying;
-            copying = copy;
-            if (!copy(copy, LEAST_COPIED)) {
-                return true;
+            if (!reclaimIsPacking) {
+                // The copy replaces all pages, so moving them would be wasted.
+                packSteps = 0;
+                Copying copy = copying == null ? new Copying(space, config, trees) : copying;
+                copying = copy;
+                if (!copy(copy, LEAST_COPIED)) {
+                    return true;
+                }
+                beginPacking();
             }
-            pack();
-            return false;
+            if (packSteps > 0) {
+                pack();
+            }
+            reclaimIsPacking = packSteps > 0;
+            return reclaimIsPacking;
         } catch (StorageException e) {
             reopen();
             throw e;
         }
     }
 
-    /** Gives free pages back to the file system. */
+    private void beginPacking() {
+        packSteps = space.usedPages() / PACK_STEP + 2;
+    }
+
+    /** Does one step of returning free pages to the file system. */
     private void pack() {
-        space.pack();
+        long remaining = packSteps - 1;
+        // A step that fails ends the packing.
+        packSteps = 0;
+        if (!space.pack(remaining == 0 || isTight() ? Long.MAX_VALUE : PACK_STEP)) {
+            packSteps = remaining;
+        }
         volume.moved();
     }
 
     /** Forgets changes that did not come to their end, in the trees and in a copy. */
     private void reopen() {
         abandonCopy();
+        reclaimIsPacking = false;
         volume.rollback();
         volume = new WritableVolume(space, config.dirtyPages());
         trees = Trees.writable(volume, true, tables, config.tuning());

@@ -32,14 +32,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Clients send far more than a member can have in flight, and every request succeeds.
  *
- * <p>The short form uses one member. The options {@code quoin.bulk.backends}, {@code members}, {@code rounds} and
- * {@code connections} select the long form. With several members, the load goes through the leader and then through a
- * follower.
+ * <p>The short form uses one member. The options {@code quoin.bulk.backends}, {@code members}, {@code rounds},
+ * {@code passes} (over the same keys) and {@code connections} select the long form. With several members, the load goes
+ * through the leader and then through a follower.
  */
 class BulkLoadIT {
 
     private static final int MEMBERS = Integer.getInteger("quoin.bulk.members", 1);
     private static final int ROUNDS = Integer.getInteger("quoin.bulk.rounds", 2);
+    private static final int PASSES = Integer.getInteger("quoin.bulk.passes", 1);
     private static final int CONNECTIONS = Integer.getInteger("quoin.bulk.connections", 16);
     private static final int TXN_CLIENTS = 1000;
     private static final int PUTS_PER_TXN = 64;
@@ -69,7 +70,9 @@ class BulkLoadIT {
                     : List.of(leader, members.others(leader).getFirst());
             for (Member target : targets) {
                 String txns = backend + (target == leader ? "/leader" : "/follower") + "/txn/";
-                load(target, txns, TXN_CLIENTS, ROUNDS, EtcdMethods.KV_TXN, number -> txn(txns + number, small));
+                for (int pass = 0; pass < PASSES; pass++) {
+                    load(target, txns, TXN_CLIENTS, ROUNDS, EtcdMethods.KV_TXN, number -> txn(txns + number, small));
+                }
                 assertThat(count(target, txns)).isEqualTo((long) TXN_CLIENTS * ROUNDS * PUTS_PER_TXN);
 
                 String puts = txns.replace("txn", "put");
