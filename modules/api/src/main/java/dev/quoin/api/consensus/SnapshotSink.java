@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 /**
  * Takes a snapshot in. A restart finds the old state until {@link #commit} returns, and the new one afterwards.
  *
- * <p>Thread: the engine's apply thread, which applies nothing meanwhile.
+ * <p>Thread: the engine's apply thread, which applies nothing meanwhile, unless {@link StateMachine#stagesSnapshots}.
  *
  * <p>Blocks: every method may.
  */
@@ -18,6 +18,14 @@ public interface SnapshotSink {
      *     {@link #abort}
      */
     void write(ByteBuffer part) throws IOException;
+
+    /**
+     * Checks that the snapshot is whole, and does all work that needs time or space, so that {@link #commit} only has
+     * to switch states. The old state stays in place. An engine need not call this before {@link #commit}.
+     *
+     * @throws IOException if the snapshot is damaged or the disk refuses; the engine then calls {@link #abort}
+     */
+    default void prepare() throws IOException {}
 
     /**
      * Checks that the snapshot is whole, and puts its state in the place of the old one.

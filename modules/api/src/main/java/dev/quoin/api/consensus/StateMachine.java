@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * The state that the log is applied to.
  *
- * <p>Thread: one agent of the engine, the apply thread, calls all methods but six. The engine calls
+ * <p>Thread: one agent of the engine, the apply thread, calls all methods but seven. The engine calls
  * {@link #appliedIndex} and {@link #membership} from {@link ConsensusProvider#open} on, before it applies anything;
- * {@link #leaderChanged}, {@link #progress}, {@link #contextForEtcd} and {@link #commandForEtcd} have rules of their
- * own.
+ * {@link #leaderChanged}, {@link #progress}, {@link #stagesSnapshots}, {@link #contextForEtcd} and
+ * {@link #commandForEtcd} have rules of their own.
  *
  * <p>Blocks: every method may, except {@link #leaderChanged}; the engine applies nothing meanwhile.
  *
@@ -96,6 +96,17 @@ public interface StateMachine {
      * given up.
      */
     SnapshotSink beginInstall(SnapshotMeta meta);
+
+    /**
+     * Returns true if a sink can be filled beside the current state while entries are applied. The engine may then call
+     * {@link #beginInstall} and all methods of the sink but {@link SnapshotSink#commit} on any thread, for one sink at
+     * a time, and needs no copy of the snapshot. An exception of these calls only refuses the snapshot.
+     *
+     * <p>Thread: any. Blocks: no.
+     */
+    default boolean stagesSnapshots() {
+        return false;
+    }
 
     /**
      * Another member leads, or nobody does, as far as this member knows.

@@ -30,6 +30,10 @@ final class FreshRows {
         batchBytes += key.length + value.length;
         if (batchBytes > BATCH_BYTES) {
             endBatch(0);
+            // On a full volume a commit waits for space without end, whereas a sync fails.
+            if (fresh.room() < 2L * BATCH_BYTES) {
+                fresh.sync();
+            }
         }
     }
 

@@ -16,6 +16,10 @@ final class RowReader {
         void row(Table table, byte[] key, byte[] value);
     }
 
+    /** The checksum comes last, so a damaged length must not be able to exhaust the heap before it. */
+    private static final long MAX_ROW =
+            Math.min(SnapshotFormat.MAX_ROW, Runtime.getRuntime().maxMemory() / 4);
+
     private final Rows rows;
     private final CRC32C crc = new CRC32C();
     private ByteBuffer wanted = ByteBuffer.allocate(SnapshotFormat.HEADER_SIZE);
@@ -106,7 +110,7 @@ final class RowReader {
     private void rowHead(ByteBuffer part) throws IOException {
         keySize = part.getInt();
         int valueSize = part.getInt();
-        if (keySize < 1 || valueSize < 0 || (long) keySize + valueSize > SnapshotFormat.MAX_ROW) {
+        if (keySize < 1 || valueSize < 0 || (long) keySize + valueSize > MAX_ROW) {
             throw damaged("a row with a key of " + keySize + " and a value of " + valueSize + " bytes");
         }
         want(State.ROW, keySize + valueSize);

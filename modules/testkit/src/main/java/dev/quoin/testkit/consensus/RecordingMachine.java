@@ -40,6 +40,7 @@ public final class RecordingMachine implements StateMachine {
     private boolean installing;
     private boolean stateForEtcd;
     private long progress;
+    private int snapshotsToDamage;
 
     /**
      * The state that outlives the process: as of the last {@link RecordingMachine#persist}, or of an installed
@@ -47,6 +48,8 @@ public final class RecordingMachine implements StateMachine {
      */
     public static final class Durable {
         private State state = new State(0, 0, Membership.empty(), List.of());
+
+        private boolean stages;
 
         /** A machine that has applied nothing. */
         public Durable() {}
@@ -98,6 +101,21 @@ public final class RecordingMachine implements StateMachine {
     public long persist() {
         durable.state = state;
         return state.index;
+    }
+
+    /** Makes {@link #stagesSnapshots} return true in the processes to come, and in this one if it has not started. */
+    public void stageSnapshots() {
+        durable.stages = true;
+    }
+
+    /** Makes so many of the next snapshots lose their last byte. */
+    public void damageSnapshots(int count) {
+        snapshotsToDamage = count;
+    }
+
+    @Override
+    public boolean stagesSnapshots() {
+        return durable.stages;
     }
 
     /** Raises the counter that {@link #progress} returns. */
@@ -170,14 +188,18 @@ public final class RecordingMachine implements StateMachine {
 
     @Override
     public SnapshotSource openSnapshot() {
-        check(!installing, "a snapshot opened while another one is being installed");
-        return new Source(state, false);
+        check(!installing || durable.stages, "a snapshot opened while another one is being installed");
+        Source source = new Source(state, false);
+        if (snapshotsToDamage > 0) {
+            snapshotsToDamage--;
+            source.bytes.limit(source.bytes.limit() - 1);
+        }
+        return source;
     }
 
     @Override
     public SnapshotSink beginInstall(SnapshotMeta meta) {
         check(!installing, "two snapshots installed at once");
-        check(meta.index() > state.index, "a snapshot installed that is older than the state");
         installing = true;
         return new Sink(meta);
     }
@@ -188,7 +210,7 @@ public final class RecordingMachine implements StateMachine {
     }
 
     private void checkNext(long index, long term) {
-        check(!installing, "applied while a snapshot is being installed");
+        check(!installing || durable.stages, "applied while a snapshot is being installed");
         check(index > state.index, "applied index " + index + " after " + state.index);
         check(term >= state.term, "applied term " + term + " after " + state.term);
     }
@@ -262,6 +284,9 @@ public final class RecordingMachine implements StateMachine {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final SnapshotMeta meta;
 
+        private List<String> commands = List.of();
+        private boolean forEtcd;
+
         Sink(SnapshotMeta meta) {
             this.meta = meta;
         }
@@ -274,12 +299,12 @@ public final class RecordingMachine implements StateMachine {
         }
 
         @Override
-        public void commit() throws IOException {
-            List<String> commands = new ArrayList<>();
+        public void prepare() throws IOException {
+            commands = new ArrayList<>();
             try (DataInputStream data = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
                 int count = data.readInt();
-                stateForEtcd = count == ETCDS_FORM;
-                if (stateForEtcd) {
+                forEtcd = count == ETCDS_FORM;
+                if (forEtcd) {
                     count = data.readInt();
                 }
                 for (int i = 0; i < count; i++) {
@@ -287,6 +312,13 @@ public final class RecordingMachine implements StateMachine {
                 }
                 check(data.read() < 0, "a snapshot with bytes left over");
             }
+        }
+
+        @Override
+        public void commit() throws IOException {
+            check(meta.index() > state.index, "a snapshot installed that is older than the state");
+            prepare();
+            stateForEtcd = forEtcd;
             state = new State(meta.index(), meta.term(), meta.membership(), commands);
             durable.state = state;
             installing = false;

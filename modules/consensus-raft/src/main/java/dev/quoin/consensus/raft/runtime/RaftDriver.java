@@ -31,6 +31,7 @@ import dev.quoin.consensus.raft.runtime.propose.Admission;
 import dev.quoin.consensus.raft.runtime.propose.ProposalQueue;
 import dev.quoin.consensus.raft.runtime.propose.WriteStages;
 import dev.quoin.consensus.raft.runtime.snapshot.OutgoingSnapshots;
+import dev.quoin.consensus.raft.runtime.snapshot.SnapshotRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -170,6 +171,10 @@ final class RaftDriver {
             admission.add(received.number(), forwarded, work.now());
             return;
         }
+        if (SnapshotRequest.leastIndex(received.message()) > 0) {
+            snapshots.requested(received.message());
+            return;
+        }
         if (received.message() instanceof Append && work.isLogFull()) {
             // The leader sends it again, as after a loss in the network.
             return;
@@ -197,12 +202,16 @@ final class RaftDriver {
     /** A snapshot of another member is durable here; whether it is of use is for the algorithm to say. */
     void snapshotArrived(InstallSnapshot message) {
         arrived = message.snapshot();
-        node.step(message);
-        round();
-        if (arrived != null) {
-            work.discard(arrived);
-            arrived = null;
+        if (!SnapshotRequest.isResponse(message)) {
+            node.step(message);
+            round();
         }
+        // A repeated snapshot has the same file name as the one that is being installed.
+        if (arrived != null
+                && (machine.stagesSnapshots() || arrived.index() != restoredIndex || !work.isInstalling())) {
+            work.discard(arrived);
+        }
+        arrived = null;
     }
 
     void snapshotOpened(SnapshotSource source) {

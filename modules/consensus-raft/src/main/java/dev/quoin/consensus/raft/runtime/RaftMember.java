@@ -13,6 +13,7 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.consensus.raft.runtime.member.ForcedCluster;
 import dev.quoin.consensus.raft.runtime.propose.ProposalQueue;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotSpool;
+import dev.quoin.consensus.raft.runtime.snapshot.SnapshotStage;
 import dev.quoin.consensus.raft.wal.LogStore;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ final class RaftMember implements ConsensusNode {
             SnapshotSpool spool =
                     new SnapshotSpool(context.host(), context.directory(), LogStore.ownerOf(context.identity()));
             long applied = context.stateMachine().appliedIndex();
+            SnapshotStage.alignLog(spool, log, applied);
             checkFits(context, log, spool, applied);
             spool.clean(log.firstIndex() - 1);
             MemberChange alone = context.bootstrap().alone();

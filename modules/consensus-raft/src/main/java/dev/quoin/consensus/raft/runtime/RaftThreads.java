@@ -7,12 +7,15 @@ import dev.quoin.api.host.Meters;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.api.peer.PeerHandler.SnapshotReceiver;
+import dev.quoin.api.peer.PeerLanguage;
 import dev.quoin.consensus.raft.algorithm.RaftConfig;
 import dev.quoin.consensus.raft.algorithm.RaftNode;
 import dev.quoin.consensus.raft.algorithm.confchange.ConfChangeCodec;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.InstallSnapshot;
 import dev.quoin.consensus.raft.algorithm.message.Message;
+import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
 import dev.quoin.consensus.raft.algorithm.message.Propose;
 import dev.quoin.consensus.raft.algorithm.message.StorageAppended;
 import dev.quoin.consensus.raft.runtime.log.EntryLoader;
@@ -27,7 +30,9 @@ import dev.quoin.consensus.raft.runtime.propose.ForwardedProposals;
 import dev.quoin.consensus.raft.runtime.propose.ProposalQueue;
 import dev.quoin.consensus.raft.runtime.propose.WriteStages;
 import dev.quoin.consensus.raft.runtime.snapshot.OutgoingSnapshots;
+import dev.quoin.consensus.raft.runtime.snapshot.SnapshotRecovery;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotSpool;
+import dev.quoin.consensus.raft.runtime.snapshot.SnapshotStage;
 import dev.quoin.consensus.raft.wal.LogStore;
 import java.io.IOException;
 import java.util.List;
@@ -82,6 +87,9 @@ final class RaftThreads {
     private final PeerLinks links;
     private final RaftWork work;
     private final OutgoingSnapshots snapshots;
+    private final SnapshotSpool spool;
+    private final SnapshotStage stage;
+    private final SnapshotRecovery recovery;
     private final Intake<ProposalQueue.Proposal> proposals;
     private final Intake<Completion<Long>> reads;
     private final Intake<PeerLinks.Received> messages;
@@ -91,6 +99,7 @@ final class RaftThreads {
     private final HeartbeatMeter heartbeats;
     private boolean rests;
     private Agent.@Nullable Timer commitReminder;
+    private volatile boolean started;
     private volatile boolean stopping;
 
     /** Whether the raft thread is to be woken by a report; else it takes reports in with whatever comes next. */
@@ -112,6 +121,8 @@ final class RaftThreads {
         this.tuning = Tuning.of(host.knobs(), options);
         this.log = log;
         this.published = published;
+        this.spool = spool;
+        this.stage = new SnapshotStage(context.stateMachine(), spool);
         this.ownId = context.identity().memberId();
         this.heartbeats = new HeartbeatMeter(host, tickNanos());
         raft = host.startAgent("raft", RAFT_INBOX, this::endRound);
@@ -148,12 +159,21 @@ final class RaftThreads {
                 context.peers(),
                 this::received,
                 this::unreachable,
-                (message, encoded) -> spool.receive(message, encoded, this::arrived),
+                this::receiveSnapshot,
                 member -> entry -> Memberships.forEtcd(entry, member, context.stateMachine()),
                 host.random("raft-peers").nextLong());
         writer = new LogWriter(host, log, ownId, links::send, this::written);
         applier = new EntryFeeder(context.stateMachine(), this::applied);
-        work = new RaftWork(host, write, apply, writer, loader, applier, context.stateMachine(), spool, this::toDriver);
+        work = new RaftWork(
+                host, write, apply, writer, loader, applier, context.stateMachine(), spool, stage, this::toDriver);
+        recovery = new SnapshotRecovery(
+                context.stateMachine(),
+                spool,
+                stage,
+                log,
+                apply,
+                new SnapshotRecovery.Member(
+                        ownId, electionNanos(), this::requestSnapshot, published::setTrouble, this::stateIsReady));
         snapshots = new OutgoingSnapshots(
                 context.peers(),
                 work::openSnapshot,
@@ -172,10 +192,39 @@ final class RaftThreads {
     void start() {
         apply.offer(() -> {
             // A snapshot that arrived before the last stop comes before anything is replayed on top of it.
-            work.installLeftOver(log.firstIndex() - 1);
-            raft.offer(this::begin);
+            if (context.stateMachine().stagesSnapshots()) {
+                recovery.start();
+            } else {
+                work.installLeftOver(log.firstIndex() - 1);
+                stateIsReady();
+            }
         });
         context.peers().start(links);
+    }
+
+    /** Runs on the apply thread. */
+    private void stateIsReady() {
+        applier.installed(Memberships.toConfState(context.stateMachine().membership()));
+        raft.offer(this::begin);
+    }
+
+    private void requestSnapshot(PeerMessage request) {
+        if (context.peers().language(request.to()) == PeerLanguage.OWN) {
+            links.send(request);
+        }
+    }
+
+    private SnapshotReceiver receiveSnapshot(InstallSnapshot message, byte[] encoded) throws IOException {
+        if (!context.stateMachine().stagesSnapshots()) {
+            return spool.receive(message, encoded, this::arrived);
+        }
+        if (recovery.isActive()) {
+            return recovery.receive(message, encoded);
+        }
+        if (!started) {
+            throw new IOException("the member is starting");
+        }
+        return stage.receive(message, encoded, this::arrived);
     }
 
     boolean propose(ProposalQueue.Proposal proposal) {
@@ -237,6 +286,7 @@ final class RaftThreads {
         work.writeCommit();
         write.close();
         apply.close();
+        stage.close();
         proposals.stop();
         reads.stop();
         messages.stop();
@@ -280,6 +330,7 @@ final class RaftThreads {
                         new ElectionLog(host),
                         new StallMonitor(work, published, host.meters(), options.electionTicks())));
         driver = begun;
+        started = true;
         if (isNew && !context.bootstrap().initialMembers().isEmpty()) {
             begun.bootstrap(initialEntries());
         } else {

@@ -14,6 +14,7 @@ import dev.quoin.consensus.raft.runtime.log.Handover;
 import dev.quoin.consensus.raft.runtime.log.LogQueue;
 import dev.quoin.consensus.raft.runtime.log.LogWriter;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotSpool;
+import dev.quoin.consensus.raft.runtime.snapshot.SnapshotStage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -30,6 +31,7 @@ final class RaftWork {
     private final EntryFeeder applier;
     private final StateMachine machine;
     private final SnapshotSpool spool;
+    private final SnapshotStage stage;
     private final Consumer<Consumer<RaftDriver>> toDriver;
     private final EntryLoader loader;
     private int installations;
@@ -44,6 +46,7 @@ final class RaftWork {
             EntryFeeder applier,
             StateMachine machine,
             SnapshotSpool spool,
+            SnapshotStage stage,
             Consumer<Consumer<RaftDriver>> toDriver) {
         this.host = host;
         this.toLog = new LogQueue(write, writer);
@@ -52,14 +55,36 @@ final class RaftWork {
         this.applier = applier;
         this.machine = machine;
         this.spool = spool;
+        this.stage = stage;
         this.toDriver = toDriver;
     }
 
     /** Returns the answers that may leave at once; the log thread gives the others. */
     List<Message> append(StorageAppend append) {
         loader.appending(append);
-        installations += append.snapshot() == null ? 0 : 1;
+        Snapshot snapshot = append.snapshot();
+        if (snapshot != null) {
+            installations++;
+            if (machine.stagesSnapshots()) {
+                commitStaged(snapshot);
+            }
+        }
         return toLog.add(append);
+    }
+
+    /** A staged state does not survive a crash, so the log must not be cut before the state machine has switched. */
+    private void commitStaged(Snapshot snapshot) {
+        toLog.hold(true);
+        toApply.add(() -> {
+            applier.endBatch();
+            try {
+                stage.commit();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            applier.installed(snapshot.confState());
+            toDriver.accept(driver -> toLog.hold(false));
+        });
     }
 
     /** The log thread has done so many pieces of work. */
@@ -96,9 +121,14 @@ final class RaftWork {
         toApply.add(() -> applier.take(apply));
     }
 
+    /** Completes an installation, after the log was cut. */
     void install(Snapshot snapshot) {
         toApply.add(() -> {
-            installNow(snapshot.index());
+            if (machine.stagesSnapshots()) {
+                stage.release();
+            } else {
+                installNow(snapshot.index());
+            }
             toDriver.accept(driver -> {
                 installations--;
                 driver.installed(snapshot.index());
@@ -107,6 +137,10 @@ final class RaftWork {
     }
 
     void discard(Snapshot snapshot) {
+        if (machine.stagesSnapshots()) {
+            toApply.add(stage::release);
+            return;
+        }
         toApply.add(() -> {
             try {
                 spool.discard(snapshot.index());

@@ -156,11 +156,11 @@ final class StallMonitor {
     }
 
     private Stall current() {
-        if (log.ticks() >= electionTicks) {
-            return Stall.LOG;
-        }
         if (work.isInstalling()) {
             return Stall.SNAPSHOT;
+        }
+        if (log.ticks() >= electionTicks) {
+            return Stall.LOG;
         }
         return apply.ticks() >= APPLY_TIMEOUTS * electionTicks ? Stall.APPLY : Stall.NONE;
     }

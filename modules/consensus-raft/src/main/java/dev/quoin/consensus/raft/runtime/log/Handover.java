@@ -12,19 +12,26 @@ public final class Handover {
     private final Agent agent;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
 
+    private boolean held;
+
     public Handover(Agent agent) {
         this.agent = agent;
     }
 
     public void add(Runnable work) {
-        if (!waiting.isEmpty() || !agent.offerNext(work)) {
+        if (held || !waiting.isEmpty() || !agent.offerNext(work)) {
             waiting.add(work);
         }
     }
 
+    /** Sets whether all work waits here. */
+    void hold(boolean on) {
+        held = on;
+    }
+
     /** Tries again; to be called whenever the agent has reported something. */
     public void resume() {
-        while (!waiting.isEmpty() && agent.offerNext(waiting.peek())) {
+        while (!held && !waiting.isEmpty() && agent.offerNext(waiting.peek())) {
             waiting.remove();
         }
     }

@@ -88,6 +88,11 @@ public final class LogQueue {
         toLog.add(() -> writer.compact(upTo, members));
     }
 
+    /** Sets whether further work is kept from the log thread. */
+    public void hold(boolean on) {
+        toLog.hold(on);
+    }
+
     /** Hands over what did not fit before. */
     public void resume() {
         toLog.resume();

@@ -8,6 +8,7 @@ import dev.quoin.api.peer.PeerLanguage;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.InstallSnapshot;
+import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
 import dev.quoin.consensus.raft.algorithm.message.Snapshot;
 import dev.quoin.consensus.raft.peer.EtcdCodec;
 import dev.quoin.consensus.raft.peer.PeerCodec;
@@ -78,6 +79,16 @@ public final class OutgoingSnapshots {
             open.run();
         }
         return null;
+    }
+
+    /** Answers a {@link SnapshotRequest} if a snapshot is open, and opens one for the next request otherwise. */
+    public void requested(PeerMessage request) {
+        Sent earlier = recipients.get(request.from());
+        Snapshot snapshot =
+                earlier != null && earlier.until == null ? null : offer(SnapshotRequest.leastIndex(request));
+        if (snapshot != null) {
+            send(SnapshotRequest.response(request, snapshot));
+        }
     }
 
     public void opened(SnapshotSource source, long now) {

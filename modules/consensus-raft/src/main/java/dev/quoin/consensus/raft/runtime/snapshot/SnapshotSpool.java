@@ -5,6 +5,7 @@ import dev.quoin.api.consensus.SnapshotSink;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Disk;
+import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
 import dev.quoin.api.peer.PeerHandler.SnapshotReceiver;
@@ -20,12 +21,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Snapshots that come in are put into a file first, and are durable there before the log is cut to them: so a crash
- * between the two never leaves a member with neither entries nor state. docs/formats.md has every byte of such a file.
+ * Unless the state machine stages them ({@link SnapshotStage}), incoming snapshots are put into a file first, and are
+ * durable there before the log is cut to them: so a crash between the two never leaves a member with neither entries
+ * nor state. docs/formats.md has every byte of such a file.
  */
 public final class SnapshotSpool {
     private static final String UNFINISHED = ".tmp";
     private static final String FINISHED = ".snap";
+    private static final String ANNOUNCEMENT = "staged.announcement";
     private static final int PAUSES = 20;
 
     private final Disk disk;
@@ -61,7 +64,37 @@ public final class SnapshotSpool {
 
     /** Begins to receive. One thread uses what is returned. */
     public SnapshotReceiver receive(InstallSnapshot message, byte[] encoded, Arrival arrival) throws IOException {
-        return new Receiver(message, encoded, arrival, directory.resolve("incoming-" + nextAttempt() + UNFINISHED));
+        return new Receiver(message, encoded, arrival, fileOf(message.snapshot().index()));
+    }
+
+    /** Begins the file that names a staged snapshot. It takes no parts, and is durable before the arrival is told. */
+    SnapshotReceiver announce(InstallSnapshot message, byte[] encoded, Arrival arrival) throws IOException {
+        return new Receiver(message, encoded, arrival, directory.resolve(ANNOUNCEMENT));
+    }
+
+    /** Returns the snapshot that was staged last, or null if the log has caught up with it. */
+    @Nullable
+    Snapshot announced() throws IOException {
+        Path path = directory.resolve(ANNOUNCEMENT);
+        if (!disk.exists(path)) {
+            return null;
+        }
+        try (SpoolReader file = new SpoolReader(disk, path, owner)) {
+            file.verify();
+            return ((InstallSnapshot) PeerCodec.decode(file.message()).message()).snapshot();
+        }
+    }
+
+    void removeAnnouncement() throws IOException {
+        disk.delete(directory.resolve(ANNOUNCEMENT));
+    }
+
+    /** Frees the space of a snapshot file. The empty file tells the next start why the state lags behind the log. */
+    void truncate(long index) throws IOException {
+        try (DiskFile file = disk.open(fileOf(index))) {
+            file.setSize(0);
+            file.sync();
+        }
     }
 
     /** Whether a snapshot at an index has arrived and was not installed yet. */
@@ -76,7 +109,7 @@ public final class SnapshotSpool {
     public Snapshot install(long index, StateMachine machine) throws IOException {
         while (true) {
             try {
-                return feed(fileOf(index), machine);
+                return feed(index, machine);
             } catch (IOException e) {
                 if (!awaitRoom(e)) {
                     throw e;
@@ -94,7 +127,9 @@ public final class SnapshotSpool {
         return waited;
     }
 
-    private Snapshot feed(Path path, StateMachine machine) throws IOException {
+    /** Makes one attempt to install a snapshot file. */
+    Snapshot feed(long index, StateMachine machine) throws IOException {
+        Path path = fileOf(index);
         InstallSnapshot message;
         try (SpoolReader file = new SpoolReader(disk, path, owner)) {
             message = (InstallSnapshot) PeerCodec.decode(file.message()).message();
@@ -141,14 +176,15 @@ public final class SnapshotSpool {
     private final class Receiver implements SnapshotReceiver {
         private final InstallSnapshot message;
         private final Arrival arrival;
-        private final Path path;
+        private final Path path = directory.resolve("incoming-" + nextAttempt() + UNFINISHED);
+        private final Path target;
         private @Nullable SpoolWriter file;
         private final long begun = clock.nanoTime();
 
-        Receiver(InstallSnapshot message, byte[] encoded, Arrival arrival, Path path) throws IOException {
+        Receiver(InstallSnapshot message, byte[] encoded, Arrival arrival, Path target) throws IOException {
             this.message = message;
             this.arrival = arrival;
-            this.path = path;
+            this.target = target;
             file = new SpoolWriter(disk, path, owner, encoded);
         }
 
@@ -165,7 +201,7 @@ public final class SnapshotSpool {
             open.sync();
             syncs.observeNanos(clock.nanoTime() - syncing);
             close();
-            disk.rename(path, fileOf(message.snapshot().index()));
+            disk.rename(path, target);
             disk.syncDirectory(directory);
             saves.observeNanos(clock.nanoTime() - begun);
             arrival.arrived(message);

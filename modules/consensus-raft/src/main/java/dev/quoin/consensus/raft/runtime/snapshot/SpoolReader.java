@@ -67,6 +67,11 @@ final class SpoolReader implements AutoCloseable {
         while (position < end) {
             sink.write(seal == null ? read((int) Math.min(PART_BYTES, end - position)) : ByteBuffer.wrap(part(seal)));
         }
+        verify();
+    }
+
+    /** Checks the end of the file, after everything before it was read. */
+    void verify() throws IOException {
         int expected = (int) crc.getValue();
         ByteBuffer foot = read(FOOT_BYTES);
         if (foot.getLong() != end || foot.getInt() != expected) {

@@ -1,0 +1,169 @@
+package dev.quoin.consensus.raft.runtime.snapshot;
+
+import dev.quoin.api.consensus.SnapshotMeta;
+import dev.quoin.api.consensus.SnapshotSink;
+import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.peer.PeerHandler.SnapshotReceiver;
+import dev.quoin.consensus.raft.algorithm.message.HardState;
+import dev.quoin.consensus.raft.algorithm.message.InstallSnapshot;
+import dev.quoin.consensus.raft.algorithm.message.Snapshot;
+import dev.quoin.consensus.raft.runtime.member.Memberships;
+import dev.quoin.consensus.raft.wal.LogStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Streams an incoming snapshot into a new state beside the current one. The snapshot is complete and verified before
+ * Raft sees it, so damage or a full volume only makes the sender try again.
+ *
+ * <p>The steps, each durable before the next: the transport's thread stages the state and writes an announcement file;
+ * the apply thread switches to the new state; the log thread cuts the log; the announcement is removed. After a crash
+ * between the switch and the cut, {@link #alignLog} makes the cut.
+ *
+ * <p>The stage holds one snapshot at a time. Only the thread that performs the current step uses it.
+ */
+public final class SnapshotStage {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotStage.class);
+
+    private final StateMachine machine;
+    private final SnapshotSpool spool;
+
+    /** Initially set, because the member may first have to install a snapshot file. */
+    private final AtomicBoolean occupied = new AtomicBoolean(true);
+
+    private volatile @Nullable SnapshotSink sink;
+    private volatile boolean prepared;
+
+    public SnapshotStage(StateMachine machine, SnapshotSpool spool) {
+        this.machine = machine;
+        this.spool = spool;
+    }
+
+    /**
+     * Cuts the log if the state machine has switched to a snapshot that the log lacks. Nobody else may be writing it.
+     */
+    public static void alignLog(SnapshotSpool spool, LogStore log, long applied) throws IOException {
+        Snapshot snapshot = spool.announced();
+        if (snapshot == null) {
+            return;
+        }
+        if (snapshot.index() == applied && applied >= log.firstIndex() && log.term(applied) != snapshot.term()) {
+            HardState state = log.hardState();
+            if (state.term() < snapshot.term()) {
+                log.append(List.of(), new HardState(snapshot.term(), 0, state.commit()));
+            }
+            log.install(snapshot);
+        }
+        spool.removeAnnouncement();
+    }
+
+    /** Begins to receive a snapshot. After its arrival is told, the caller must {@link #release} the stage. */
+    public SnapshotReceiver receive(InstallSnapshot message, byte[] encoded, SnapshotSpool.Arrival arrival)
+            throws IOException {
+        if (!occupy()) {
+            throw new IOException("another snapshot is being received or installed");
+        }
+        try {
+            Snapshot snapshot = message.snapshot();
+            SnapshotSink begun = machine.beginInstall(new SnapshotMeta(
+                    snapshot.index(), snapshot.term(), Memberships.toMembership(snapshot.confState())));
+            sink = begun;
+            return new Receiver(begun, spool.announce(message, encoded, arrival));
+        } catch (IOException | RuntimeException e) {
+            release();
+            throw refusal(e);
+        }
+    }
+
+    /** Returns false if the stage is in use. */
+    boolean occupy() {
+        return occupied.compareAndSet(false, true);
+    }
+
+    /** Switches the state machine to the staged state. Called by the apply thread. */
+    public void commit() throws IOException {
+        SnapshotSink staged = Objects.requireNonNull(sink, "no snapshot is staged");
+        sink = null;
+        prepared = false;
+        staged.commit();
+    }
+
+    /** Frees the stage for the next snapshot, and discards a state that was not committed. */
+    public void release() {
+        try {
+            discard();
+            spool.removeAnnouncement();
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("cannot remove the remains of a snapshot; the next start does: {}", e.getMessage());
+        }
+        occupied.set(false);
+    }
+
+    /** Discards a snapshot that has arrived and was not used. Called after the member's threads have ended. */
+    public void close() {
+        if (prepared) {
+            release();
+        }
+    }
+
+    private void discard() {
+        SnapshotSink unused = sink;
+        sink = null;
+        prepared = false;
+        if (unused != null) {
+            unused.abort();
+        }
+    }
+
+    private static IOException refusal(Exception cause) {
+        LOG.warn("refused a snapshot: {}", cause.getMessage());
+        return cause instanceof IOException io ? io : new IOException(cause.getMessage(), cause);
+    }
+
+    private final class Receiver implements SnapshotReceiver {
+        private final SnapshotSink target;
+        private final SnapshotReceiver announcement;
+        private boolean over;
+
+        Receiver(SnapshotSink target, SnapshotReceiver announcement) {
+            this.target = target;
+            this.announcement = announcement;
+        }
+
+        @Override
+        public void part(ByteBuffer bytes) throws IOException {
+            try {
+                target.write(bytes);
+            } catch (IOException | RuntimeException e) {
+                throw refusal(e);
+            }
+        }
+
+        @Override
+        public void end() throws IOException {
+            try {
+                target.prepare();
+                prepared = true;
+                announcement.end();
+                over = true;
+            } catch (IOException | RuntimeException e) {
+                throw refusal(e);
+            }
+        }
+
+        @Override
+        public void broken() {
+            if (!over) {
+                over = true;
+                announcement.broken();
+                release();
+            }
+        }
+    }
+}

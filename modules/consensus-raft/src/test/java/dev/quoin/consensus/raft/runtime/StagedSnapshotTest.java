@@ -1,0 +1,172 @@
+package dev.quoin.consensus.raft.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.testkit.consensus.SimCluster;
+import dev.quoin.testkit.consensus.SimMember;
+import dev.quoin.testkit.host.DiskOperation;
+import dev.quoin.testkit.host.ProcessEnded;
+import dev.quoin.testkit.host.SimSealing;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Snapshots for a state machine that stages them beside its current state. */
+class StagedSnapshotTest {
+    private static final Map<String, String> SHORT_LOG = Map.of("snapshot-count", "5", "snapshot-catchup-entries", "0");
+
+    private SimCluster cluster = new SimCluster(1, new RaftProvider(), SHORT_LOG, 3);
+
+    @Test
+    void damagedSnapshotIsRefusedAndSentAgain() throws IOException {
+        SimMember late = leaveBehind();
+        late.machine().stageSnapshots();
+        cluster.awaitLeader().machine().damageSnapshots(2);
+
+        late.start();
+        cluster.awaitAgreement();
+
+        assertThat(SimCluster.commandsOf(late)).contains("c0", "c19");
+        assertThat(ArrivedSnapshotTest.snapshotFiles(late)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void survivesCrashAtEachDiskOperation(boolean encrypted) {
+        boolean crashed = true;
+        for (int survived = 0; crashed; survived++) {
+            cluster = new SimCluster(survived, new RaftProvider(), SHORT_LOG, 3);
+            SimMember late = leaveBehind();
+            late.machine().stageSnapshots();
+            if (encrypted) {
+                late.host().disk().setSealing(new SimSealing(new SplittableRandom(1), true, "key"));
+            }
+            late.start();
+            late.host().expectFatal();
+            int[] left = {survived};
+            late.host().disk().inject((operation, path) -> {
+                if (operation.mutates() && left[0]-- <= 0) {
+                    // Unlike a simulated crash, an error also ends the stream for its sender.
+                    throw new IOException("the power fails");
+                }
+            });
+            cluster.simulation()
+                    .runUntil("crash or catch-up", () -> left[0] < 0 || isCaughtUp(late), SimCluster.PATIENCE);
+            crashed = left[0] < 0;
+            late.crash();
+            late.host().disk().heal();
+            late.host().expectFatal(false);
+
+            late.start();
+            cluster.proposeAndAwait(cluster.awaitLeader(), "afterwards");
+            cluster.awaitAgreement();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void damagedSnapshotFileIsReplaced(int laterCommands) throws IOException {
+        SimMember late = crashWithSnapshotFile();
+        late.host().disk().flipBit(ArrivedSnapshotTest.snapshotFiles(late).getFirst(), 8L * 120);
+        write("d", laterCommands);
+
+        late.start();
+        cluster.simulation().runFor(Duration.ofMillis(500));
+        assertThat(late.node().trouble()).contains("cannot install the snapshot");
+        cluster.awaitAgreement();
+
+        assertThat(late.node().trouble()).isEmpty();
+        assertThat(ArrivedSnapshotTest.snapshotFiles(late)).isEmpty();
+        late.crash();
+        late.start();
+        cluster.proposeAndAwait(cluster.awaitLeader(), "afterwards");
+        cluster.awaitAgreement();
+    }
+
+    @Test
+    void damagedSnapshotFileIsReplacedWithoutLeader() throws IOException {
+        SimMember late = crashWithSnapshotFile();
+        late.host().disk().flipBit(ArrivedSnapshotTest.snapshotFiles(late).getFirst(), 8L * 120);
+        cluster.awaitLeader().kill();
+
+        late.start();
+
+        cluster.proposeAndAwait(cluster.awaitLeader(), "afterwards");
+        cluster.awaitAgreement();
+    }
+
+    @Test
+    void snapshotFileWithoutSpaceIsKeptUntilItCanBeInstalled() throws IOException {
+        SimMember late = crashWithSnapshotFile();
+        cluster.members().stream().filter(SimMember::isRunning).forEach(SimMember::stop);
+        late.host().disk().inject((operation, path) -> {
+            if (operation == DiskOperation.OPEN && isSnapshotFile(path)) {
+                throw new IOException(path + ": No space left on device");
+            }
+        });
+        late.start();
+        cluster.simulation().runFor(Duration.ofSeconds(10));
+        assertThat(late.node().trouble()).contains("No space left");
+
+        late.host().disk().heal();
+
+        cluster.simulation()
+                .runUntil("installation", () -> SimCluster.commandsOf(late).contains("c19"), SimCluster.PATIENCE);
+    }
+
+    /** Leaves the directory as a release that did not stage snapshots could leave it. */
+    private SimMember crashWithSnapshotFile() {
+        SimMember late = leaveBehind();
+        boolean[] died = new boolean[1];
+        late.host().disk().inject((operation, path) -> {
+            if (operation == DiskOperation.OPEN && isSnapshotFile(path)) {
+                died[0] = true;
+                throw new ProcessEnded("about to install");
+            }
+        });
+        late.start();
+        cluster.simulation().runUntil("the crash", () -> died[0], SimCluster.PATIENCE);
+        late.crash();
+        late.host().disk().heal();
+        late.machine().stageSnapshots();
+        return late;
+    }
+
+    private SimMember leaveBehind() {
+        cluster.startAll();
+        SimMember late = cluster.member(cluster.awaitLeader().id() % 3 + 1);
+        late.crash();
+        // The snapshot then has a later term than the member's log.
+        SimMember leader = cluster.awaitLeader();
+        leader.stop();
+        leader.start();
+        write("c", 20);
+        return late;
+    }
+
+    private void write(String prefix, int count) {
+        SimMember leader = cluster.awaitLeader();
+        for (int i = 0; i < count; i++) {
+            cluster.proposeAndAwait(leader, prefix + i);
+        }
+        List<SimMember> running =
+                cluster.members().stream().filter(SimMember::isRunning).toList();
+        running.forEach(member -> member.node().compact(member.machine().persist()));
+        cluster.simulation().runFor(Duration.ofMillis(100));
+    }
+
+    private boolean isCaughtUp(SimMember member) {
+        return member.node().status().appliedIndex()
+                >= cluster.leaders().getFirst().node().status().appliedIndex();
+    }
+
+    private static boolean isSnapshotFile(Path path) {
+        return path.toString().endsWith(".snap");
+    }
+}
