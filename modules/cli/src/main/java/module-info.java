@@ -1,4 +1,4 @@
-/** Command lines as etcd's tools read them, and what such tools print. */
+/** Command-line parsing and output formatting compatible with etcd's tools. */
 module dev.quoin.cli {
     requires static org.jspecify;
 

@@ -1,13 +1,13 @@
 package dev.quoin.cli.command;
 
-/** The work of a command. */
+/** The code that a command runs. */
 @FunctionalInterface
 public interface Action {
 
     /**
-     * Does the work.
+     * Runs the command.
      *
-     * @throws ExitException to end with an exit code other than zero
+     * @throws ExitException to exit with a nonzero exit code
      */
     void run(Arguments arguments);
 }

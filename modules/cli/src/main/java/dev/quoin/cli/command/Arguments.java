@@ -3,21 +3,21 @@ package dev.quoin.cli.command;
 import java.util.List;
 
 /**
- * A command line that was read.
+ * A parsed command line.
  *
- * @param program the name that the tool was called by
- * @param command the command that was found
- * @param flags its flags
- * @param words the arguments that are no flags
- * @param all everything that stood on the command line, as it stood there
+ * @param program the name that the tool was invoked with
+ * @param command the selected command
+ * @param flags the command's flags and their values
+ * @param words the positional arguments
+ * @param all all arguments, unparsed
  */
 public record Arguments(String program, Command command, Flags flags, List<String> words, List<String> all) {
 
     /**
-     * Reads a command line.
+     * Parses a command line.
      *
-     * @param root the command that it begins at, whose name is not among the words
-     * @throws ParseException if its flags are not those of the command that it names
+     * @param root the root command, whose name is not part of {@code words}
+     * @throws ParseException if a flag is unknown to the selected command, or its value is missing or invalid
      */
     public static Arguments read(Command root, String program, List<String> words) throws ParseException {
         Finder.Found found = Finder.find(root, words);
@@ -26,20 +26,20 @@ public record Arguments(String program, Command command, Flags flags, List<Strin
         return new Arguments(program, found.command(), flags, List.copyOf(rest), words);
     }
 
-    /** The number of arguments that are no flags. */
+    /** Returns the number of positional arguments. */
     public int count() {
         return words.size();
     }
 
-    /** One of the arguments that are no flags. */
+    /** Returns the positional argument at the given index. */
     public String word(int index) {
         return words.get(index);
     }
 
     /**
-     * Ends the run unless the number of arguments is right.
+     * Fails the command unless the number of positional arguments is within the given inclusive bounds.
      *
-     * @param message what to say otherwise
+     * @param message the error message to print on failure
      */
     public void expect(int least, int most, String message) {
         if (count() < least || count() > most) {

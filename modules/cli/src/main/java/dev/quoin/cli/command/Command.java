@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command: a name, what the help says, flags, and either an action or commands below it. Put together once, then only
- * read.
+ * A command with its name, help text, flags, and either an action or subcommands. It is built once and is read-only
+ * afterwards.
  */
 public final class Command {
     private final String name;
@@ -27,26 +27,30 @@ public final class Command {
     private final List<Flag> inherited = new ArrayList<>();
     private final List<Command> children = new ArrayList<>();
 
-    /** @param synopsis what follows the name in the usage line */
+    /**
+     * Creates a command.
+     *
+     * @param synopsis the text that follows the name in the usage line
+     */
     public Command(String name, String synopsis, String summary) {
         this.name = name;
         this.synopsis = synopsis;
         this.summary = summary;
     }
 
-    /** Adds flags of this command alone. */
+    /** Adds flags that apply to this command only. */
     public Command flags(Flag... more) {
         flags.addAll(Arrays.asList(more));
         return this;
     }
 
-    /** Adds flags of this command and those below it. */
+    /** Adds flags that apply to this command and its subcommands. */
     public Command inheritedFlags(Flag... more) {
         inherited.addAll(Arrays.asList(more));
         return this;
     }
 
-    /** Adds commands below this one. */
+    /** Adds subcommands. */
     public Command with(Command... more) {
         for (Command child : more) {
             child.parent = this;
@@ -55,31 +59,31 @@ public final class Command {
         return this;
     }
 
-    /** Says more than the summary does. */
+    /** Sets the long description, which replaces the summary in this command's help. */
     public Command describe(String text) {
         description = text;
         return this;
     }
 
-    /** Shows how it is used. */
+    /** Sets the usage example. */
     public Command example(String text) {
         example = text;
         return this;
     }
 
-    /** Lists it under a title. Titles come in the order in which the commands were added. */
+    /** Sets the title of the group that lists this command. The help shows groups in order of first use. */
     public Command in(String title) {
         group = title;
         return this;
     }
 
-    /** Leaves out the commands under a title where somebody mistypes a name. */
+    /** Excludes the subcommands in the given group from the suggestions for a mistyped name. */
     public Command withoutSuggesting(String title) {
         unsuggested = title;
         return this;
     }
 
-    /** Gives it something to do. */
+    /** Sets the action. */
     public Command does(Action work) {
         action = work;
         return this;
@@ -109,14 +113,14 @@ public final class Command {
         return group;
     }
 
-    /** The commands below it that somebody may have meant. */
+    /** Returns the subcommands that may be suggested for a mistyped name. */
     List<Command> suggested() {
         return childrenByName().stream()
                 .filter(child -> !child.group.equals(unsuggested))
                 .toList();
     }
 
-    /** The work, or null where it only has commands below it. */
+    /** Returns the action, or null if this command only groups subcommands. */
     public @Nullable Action action() {
         return action;
     }
@@ -126,17 +130,17 @@ public final class Command {
         return parent;
     }
 
-    /** The commands below it, in the order in which they were added. */
+    /** Returns the subcommands in the order in which they were added. */
     public List<Command> children() {
         return children;
     }
 
-    /** The commands below it as lists for people have them. */
+    /** Returns the subcommands sorted by name. */
     public List<Command> childrenByName() {
         return children.stream().sorted(Comparator.comparing(Command::name)).toList();
     }
 
-    /** Its own flags and those it hands down. */
+    /** Returns the flags declared on this command, including those that subcommands inherit, and {@code --help}. */
     public List<Flag> localFlags() {
         List<Flag> local = new ArrayList<>(flags);
         local.addAll(inherited);
@@ -144,7 +148,7 @@ public final class Command {
         return local;
     }
 
-    /** Flags that commands above it hand down, without those that every command has. */
+    /** Returns the flags inherited from ancestor commands, excluding global flags. */
     List<Flag> inheritedFlags() {
         List<Flag> all = new ArrayList<>();
         for (Command above = parent; above != null && above.parent != null; above = above.parent) {
@@ -153,19 +157,19 @@ public final class Command {
         return all;
     }
 
-    /** The flags that every command has. */
+    /** Returns the flags that apply to every command. */
     public List<Flag> globalFlags() {
         return parent == null ? inherited : parent.globalFlags();
     }
 
-    /** Flags that come from above, the global ones included: those that the environment may set. */
+    /** Returns the inherited and global flags. Environment variables can set these flags. */
     public List<Flag> flagsFromAbove() {
         List<Flag> all = inheritedFlags();
         all.addAll(globalFlags());
         return all;
     }
 
-    /** Every flag that may be given. */
+    /** Returns every flag that this command accepts. */
     Collection<Flag> allFlags() {
         Map<String, Flag> all = new LinkedHashMap<>();
         localFlags().forEach(flag -> all.putIfAbsent(flag.name(), flag));
@@ -173,7 +177,7 @@ public final class Command {
         return all.values();
     }
 
-    /** The names from the program's down to this command's. */
+    /** Returns the full command name, starting with the program name. */
     public String path(String program) {
         return parent == null ? program : parent.path(program) + " " + name;
     }

@@ -4,14 +4,18 @@ import dev.quoin.cli.text.GoQuote;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Runs what a command line says, and ends as etcdctl does. */
+/** Parses and runs a command line, with the same error output and exit codes as etcdctl. */
 public final class CommandLine {
     private final Command root;
     private final String program;
     private final PrintStream out;
     private final PrintStream err;
 
-    /** @param program the name that the tool was called by */
+    /**
+     * Creates a runner for a command tree.
+     *
+     * @param program the name that the tool was invoked with
+     */
     public CommandLine(Command root, String program, PrintStream out, PrintStream err) {
         this.root = root;
         this.program = program;
@@ -19,7 +23,7 @@ public final class CommandLine {
         this.err = err;
     }
 
-    /** Runs it, and answers with the exit code. */
+    /** Runs the command line and returns the exit code. */
     public int execute(List<String> words) {
         String unknown = Finder.unknown(root, words);
         if (unknown != null) {

@@ -2,7 +2,7 @@ package dev.quoin.cli.command;
 
 import org.jspecify.annotations.Nullable;
 
-/** The end of a run with an exit code, and with a message for standard error unless all was said before. */
+/** Ends a command with an exit code and an optional message for standard error. */
 public final class ExitException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -18,22 +18,22 @@ public final class ExitException extends RuntimeException {
         this.usage = usage;
     }
 
-    /** Ends the run with a message, a byte string. */
+    /** Creates an exception with an exit code and a message, which is a byte string. */
     public static ExitException of(int code, String text) {
         return new ExitException(code, text, false);
     }
 
-    /** Wrong arguments. */
+    /** Creates an exception for invalid arguments. */
     public static ExitException badArguments(String text) {
         return of(ExitCode.BAD_ARGUMENTS, text);
     }
 
-    /** A command line that is wrong: the usage of the command follows the message. */
+    /** Creates an exception for an invalid command line. The command's usage is printed after the message. */
     public static ExitException withUsage(String text) {
         return new ExitException(ExitCode.ERROR, text, true);
     }
 
-    /** Ends the run without a word. */
+    /** Creates an exception that exits without printing a message. */
     public static ExitException silent(int code) {
         return new ExitException(code, null, false);
     }
@@ -42,12 +42,12 @@ public final class ExitException extends RuntimeException {
         return usage;
     }
 
-    /** The exit code. */
+    /** Returns the exit code. */
     public int code() {
         return code;
     }
 
-    /** The message, or null. */
+    /** Returns the message, or null if there is none. */
     public @Nullable String text() {
         return text;
     }

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the command that a command line names. Flags may stand before and between the names, and a name may be cut
- * short.
+ * Finds the command that a command line selects. Flags may appear before and between command names, and a name may be
+ * abbreviated to a unique prefix.
  */
 final class Finder {
     private Command command;
@@ -17,13 +17,13 @@ final class Finder {
         this.words = words;
     }
 
-    /** The command, and the words without its name and those above it. */
+    /** The selected command, and the arguments that remain after removing the command names. */
     record Found(Command command, List<String> words) {}
 
     static Found find(Command root, List<String> words) {
         Finder finder = new Finder(root, words);
         while (finder.descend()) {
-            // one level deeper at each step
+            // Each call descends one level.
         }
         return new Found(finder.command, finder.words);
     }
@@ -41,7 +41,7 @@ final class Finder {
         return true;
     }
 
-    /** The place of the first word that is neither a flag nor the value of one; -1 if there is none. */
+    /** Returns the index of the first argument that is neither a flag nor a flag's value, or -1 if there is none. */
     int firstArgument() {
         Flags flags = new Flags(command.allFlags());
         for (int at = 0; at < words.size(); at++) {
@@ -76,7 +76,7 @@ final class Finder {
         return beginning.size() == 1 ? beginning.getFirst() : null;
     }
 
-    /** The first word of a command line that was to be a command and is none; null if there is none. */
+    /** Returns the first positional argument if it matches no command, or null otherwise. */
     static @Nullable String unknown(Command root, List<String> words) {
         Finder finder = new Finder(root, words);
         int at = finder.firstArgument();

@@ -6,17 +6,17 @@ import dev.quoin.cli.text.GoNumber.SyntaxException;
 import dev.quoin.cli.text.GoQuote;
 
 /**
- * A flag.
+ * The definition of a flag.
  *
- * @param name its long name
- * @param shorthand its one letter, or empty
- * @param type what its value is
- * @param initial its value where it is not given
- * @param usage one line for the help
+ * @param name the long name
+ * @param shorthand the one-letter name, or an empty string
+ * @param type the value type
+ * @param initial the default value
+ * @param usage the one-line help text
  */
 public record Flag(String name, String shorthand, Type type, String initial, String usage) {
 
-    /** The kind of a value: its name in the help, and whether the value may be left out. */
+    /** The value type, which determines the type name in the help and whether the value is optional. */
     public enum Type {
         STRING("string"),
         BOOL(""),
@@ -34,62 +34,66 @@ public record Flag(String name, String shorthand, Type type, String initial, Str
         }
     }
 
-    /** A text. */
+    /** Creates a string flag. */
     public static Flag string(String name, String initial, String usage) {
         return new Flag(name, "", Type.STRING, initial, usage);
     }
 
-    /** A list of texts, with commas between them, or given one by one. */
+    /** Creates a string list flag. Values can be comma-separated or given by repeating the flag. */
     public static Flag strings(String name, String initial, String usage) {
         return new Flag(name, "", Type.STRINGS, initial, usage);
     }
 
-    /** A text that may be given several times. */
+    /** Creates a repeatable string flag. Values are not split at commas. */
     public static Flag repeated(String name, String usage) {
         return new Flag(name, "", Type.REPEATED, "", usage);
     }
 
-    /** A switch, off unless given. */
+    /** Creates a boolean flag that defaults to false. */
     public static Flag bool(String name, String usage) {
         return new Flag(name, "", Type.BOOL, "false", usage);
     }
 
-    /** A switch, off unless given, behind which true or false may stand as a word of its own. */
+    /** Creates a boolean flag that defaults to false and also accepts true or false as a separate argument. */
     public static Flag toggle(String name, String usage) {
         return new Flag(name, "", Type.BOOL_OR_WORD, "false", usage);
     }
 
-    /** A switch that is on unless turned off. */
+    /** Creates a boolean flag that defaults to true. */
     public static Flag on(String name, String usage) {
         return new Flag(name, "", Type.BOOL, "true", usage);
     }
 
-    /** A signed number. */
+    /** Creates a signed integer flag. */
     public static Flag number(String name, long initial, String usage) {
         return new Flag(name, "", Type.INT, Long.toString(initial), usage);
     }
 
-    /** A duration. */
+    /** Creates a duration flag. */
     public static Flag duration(String name, String initial, String usage) {
         return new Flag(name, "", Type.DURATION, initial, usage);
     }
 
-    /** The same flag with a letter. */
+    /** Returns a copy of this flag with the given shorthand. */
     public Flag letter(String letter) {
         return new Flag(name, letter, type, initial, usage);
     }
 
-    /** Returns true if it needs no value. */
+    /** Returns true if this is a boolean flag, which needs no value. */
     public boolean isSwitch() {
         return type == Type.BOOL || type == Type.BOOL_OR_WORD;
     }
 
-    /** Both names, as messages call the flag. */
+    /** Returns the shorthand and the long name, formatted for error messages. */
     String label() {
         return shorthand.isEmpty() ? "--" + name : "-" + shorthand + ", --" + name;
     }
 
-    /** @throws IllegalArgumentException for a value that the flag cannot have */
+    /**
+     * Validates a value for this flag.
+     *
+     * @throws IllegalArgumentException if the value is invalid
+     */
     void check(String value) {
         try {
             switch (type) {
@@ -105,7 +109,7 @@ public record Flag(String name, String shorthand, Type type, String initial, Str
         }
     }
 
-    /** The default as the help adds it to the usage; empty if it says nothing. */
+    /** Returns the help text's suffix that shows the default, or an empty string if the default is not shown. */
     String shownDefault() {
         return switch (type) {
             case STRING, REPEATED -> initial.isEmpty() ? "" : " (default " + GoQuote.quote(initial) + ")";

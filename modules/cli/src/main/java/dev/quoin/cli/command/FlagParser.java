@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads flags and arguments as etcdctl does: flags may stand anywhere before a {@code --}, {@code --flag value} and
- * {@code --flag=value} are the same, a switch takes a value only after an equals sign, letters may be joined. No
- * library reads this grammar with these messages, and scripts rely on both.
+ * Parses flags and positional arguments with etcdctl's grammar. Flags may appear anywhere before {@code --}, and
+ * {@code --flag value} is equivalent to {@code --flag=value}. A boolean flag takes a value only after an equals sign,
+ * and shorthands can be combined.
+ *
+ * <p>No library provides both this grammar and etcdctl's error messages, and scripts rely on both.
  */
 final class FlagParser {
     private final Command command;
@@ -20,7 +22,7 @@ final class FlagParser {
         this.rest = List.of();
     }
 
-    /** Sets the flags, and answers with the arguments that are none. */
+    /** Sets the flags and returns the positional arguments. */
     List<String> parse(List<String> words) throws ParseException {
         rest = words;
         while (!rest.isEmpty()) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The flags that a command knows, and their values. */
+/** The flags that a command accepts, and their values. */
 public final class Flags {
     private final Map<String, Flag> known = new LinkedHashMap<>();
     private final Map<String, List<String>> given = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ public final class Flags {
         flags.forEach(flag -> known.putIfAbsent(flag.name(), flag));
     }
 
-    /** Every flag that the command knows. */
+    /** Returns every flag that the command accepts. */
     public Collection<Flag> known() {
         return known.values();
     }
@@ -41,7 +41,11 @@ public final class Flags {
                 .orElse(null);
     }
 
-    /** @throws IllegalArgumentException for a value that the flag cannot have */
+    /**
+     * Sets a flag, or appends to it if it is a list.
+     *
+     * @throws IllegalArgumentException if the value is invalid
+     */
     void set(Flag flag, String value) {
         flag.check(value);
         List<String> values = given.computeIfAbsent(flag.name(), name -> new ArrayList<>());
@@ -56,7 +60,7 @@ public final class Flags {
         values.add(value);
     }
 
-    /** Gives a flag a value from elsewhere; answers whether the value was one. */
+    /** Sets a flag from a source other than the command line. Returns false if the flag or the value is invalid. */
     public boolean offer(String name, String value) {
         Flag flag = known.get(name);
         if (flag == null) {
@@ -76,12 +80,12 @@ public final class Flags {
         return given.containsKey(name);
     }
 
-    /** The flags that take one value and were given more, of which the last counts. */
+    /** Returns the names of single-valued flags that were given more than once. The last value wins. */
     public Set<String> replaced() {
         return replaced;
     }
 
-    /** The value of a text, or of any flag as a text. */
+    /** Returns the value of a flag of any type as a string. */
     public String text(String name) {
         List<String> values = given.get(name);
         if (values != null) {
@@ -94,14 +98,14 @@ public final class Flags {
         return flag.initial();
     }
 
-    /** The values of a list. */
+    /** Returns the values of a list flag. */
     public List<String> texts(String name) {
         List<String> values = given.get(name);
         String text = text(name);
         return values != null ? List.copyOf(values) : text.isEmpty() ? List.of() : List.of(text.split(","));
     }
 
-    /** Returns true if a switch is on. */
+    /** Returns the value of a boolean flag. */
     public boolean on(String name) {
         try {
             return GoNumber.parseBool(text(name));
@@ -110,7 +114,7 @@ public final class Flags {
         }
     }
 
-    /** The value of a number. */
+    /** Returns the value of an integer flag. */
     public long number(String name) {
         try {
             return GoNumber.parseInt(text(name), 0);
@@ -119,7 +123,7 @@ public final class Flags {
         }
     }
 
-    /** The value of a duration. */
+    /** Returns the value of a duration flag. */
     public Duration duration(String name) {
         return GoDuration.parse(text(name));
     }

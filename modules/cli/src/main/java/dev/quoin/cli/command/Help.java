@@ -3,7 +3,7 @@ package dev.quoin.cli.command;
 import java.util.Comparator;
 import java.util.List;
 
-/** The help of a command. */
+/** Formats the help text of a command. */
 public final class Help {
     private final String program;
     private final Command command;
@@ -14,7 +14,7 @@ public final class Help {
         this.command = command;
     }
 
-    /** The whole help. */
+    /** Returns the full help text: the description followed by the usage. */
     public static String full(String program, Command command) {
         String said = command.description().isEmpty() ? command.summary() : command.description();
         String options = command.globalFlags().isEmpty()
@@ -24,7 +24,7 @@ public final class Help {
         return said.stripTrailing() + "\n\n" + usage(program, command) + options;
     }
 
-    /** Prints the help of the command that words name; what is no command is said on standard error. */
+    /** Prints the help for the named command, or an error on standard error if there is no such command. */
     public static void print(Command root, String program, List<String> words) {
         Finder.Found found = Finder.find(root, words);
         if (found.words().isEmpty()) {
@@ -35,7 +35,7 @@ public final class Help {
         }
     }
 
-    /** How it is called. */
+    /** Returns the usage text: synopsis, examples, subcommands and flags. */
     static String usage(String program, Command command) {
         Help help = new Help(program, command);
         help.synopsis();
@@ -94,13 +94,13 @@ public final class Help {
     }
 
     private void section(String title, List<Flag> flags) {
-        // The flags of a root without work are those of all commands, which the help lists elsewhere.
+        // A root command without an action has only global flags, which the options command lists.
         if (!flags.isEmpty() && (command.parent() != null || command.action() != null)) {
             text.append('\n').append(title).append('\n').append(flags(flags));
         }
     }
 
-    /** One line for each flag, by name. */
+    /** Formats one line per flag, sorted by name. */
     public static String flags(List<Flag> flags) {
         List<Flag> sorted =
                 flags.stream().sorted(Comparator.comparing(Flag::name)).toList();

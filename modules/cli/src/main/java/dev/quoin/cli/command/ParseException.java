@@ -1,6 +1,6 @@
 package dev.quoin.cli.command;
 
-/** A command line that cannot be read. */
+/** Thrown if a command line cannot be parsed. */
 public final class ParseException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -11,7 +11,7 @@ public final class ParseException extends Exception {
         this.command = command;
     }
 
-    /** The command that was found, whose usage helps. */
+    /** Returns the selected command, so that the caller can print its usage. */
     public Command command() {
         return command;
     }

@@ -2,11 +2,11 @@ package dev.quoin.cli.command;
 
 import java.util.Locale;
 
-/** Commands that somebody may have meant. */
+/** Suggests commands for a mistyped name. */
 final class Suggestions {
     private Suggestions() {}
 
-    /** Lines that follow the message about an unknown command; empty if none comes near. */
+    /** Returns the text to append to an unknown-command error, or an empty string if no command is similar. */
     static String forTyped(Command root, String typed) {
         StringBuilder lines = new StringBuilder();
         String lower = typed.toLowerCase(Locale.ROOT);

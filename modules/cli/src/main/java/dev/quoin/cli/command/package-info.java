@@ -1,4 +1,4 @@
-/** The command line: flags and commands, how arguments are read, what the help says, how a run ends. */
+/** Command and flag definitions, argument parsing, help texts and exit codes. */
 @NullMarked
 package dev.quoin.cli.command;
 

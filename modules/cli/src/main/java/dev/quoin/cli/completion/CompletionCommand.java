@@ -5,15 +5,15 @@ import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.text.GoQuote;
 import java.io.PrintStream;
 
-/** {@code completion}: prints what a shell needs to complete command lines. */
+/** The {@code completion} command, which prints a shell completion script. */
 public final class CompletionCommand {
     private CompletionCommand() {}
 
     /**
-     * The command for a tree of commands.
+     * Creates the completion command for a command tree.
      *
-     * @param program the name by which the shell knows the tool
-     * @param files whether the tool's arguments are files, which a shell offers by itself
+     * @param program the name that the shell invokes the tool with
+     * @param files whether the tool's arguments are file names, which the shell completes itself
      */
     public static Command command(Command root, String program, boolean files, PrintStream out) {
         return new Command("completion", "[bash|zsh|fish|powershell]", "Prints a completion script for a shell")

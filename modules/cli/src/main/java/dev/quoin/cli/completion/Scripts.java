@@ -8,18 +8,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Completion scripts. They hold all commands and flags, so that a shell need not start the tool to complete a word. */
+/**
+ * Generates shell completion scripts. A script embeds all commands and flags, so that the shell need not start the tool
+ * to complete a word.
+ */
 final class Scripts {
     private final String program;
     private final boolean files;
 
-    /** The flags that every command has, each behind a blank. */
+    /** The global flags, each preceded by a space. */
     private final String global;
 
     /** The words that may follow each path of commands, such as {@code " member add"}. */
     private final Map<String, List<String>> words = new LinkedHashMap<>();
 
-    /** @param files whether arguments are files, which a shell offers by itself: then flags come behind a dash only */
+    /**
+     * Creates a generator for a command tree.
+     *
+     * @param files whether arguments are file names, which the shell completes itself; if so, flags are offered only
+     *     after a dash is typed
+     */
     Scripts(Command root, String program, boolean files) {
         this.program = program;
         this.files = files;

@@ -1,4 +1,4 @@
-/** Scripts with which shells complete command lines. */
+/** Shell completion scripts. */
 @NullMarked
 package dev.quoin.cli.completion;
 

@@ -3,7 +3,7 @@ package dev.quoin.cli.print;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Writes JSON as Go does: on one line, and with the characters escaped that would end a script in a web page. */
+/** Writes JSON as Go does: on one line, with HTML-sensitive characters escaped. */
 public final class Json {
     private final StringBuilder text = new StringBuilder();
     private boolean first = true;
@@ -22,26 +22,26 @@ public final class Json {
         return this;
     }
 
-    /** The name of the next value. */
+    /** Writes the name of the next field. */
     public Json name(String name) {
         text.append(first ? "\"" : ",\"").append(name).append("\":");
         first = false;
         return this;
     }
 
-    /** A value that needs no quotes. */
+    /** Writes a value without quotes or escaping. */
     public Json plain(Object value) {
         text.append(value);
         return this;
     }
 
-    /** A part that somebody else writes. */
+    /** Lets the given callback write part of the document. */
     public Json add(Consumer<Json> part) {
         part.accept(this);
         return this;
     }
 
-    /** An array; each of its elements is written in turn. */
+    /** Writes an array, calling {@code each} to write every element. */
     public <T> Json array(List<T> elements, Consumer<T> each) {
         text.append('[');
         for (int i = 0; i < elements.size(); i++) {
@@ -54,7 +54,7 @@ public final class Json {
         return this;
     }
 
-    /** A text in quotes. */
+    /** Writes a quoted, escaped string. */
     public Json string(String value) {
         text.append('"');
         value.chars().forEach(this::character);

@@ -7,7 +7,8 @@ import java.util.Locale;
 import java.util.function.LongFunction;
 
 /**
- * Says how far long work has come: at a terminal by a bar, of which nothing stays; elsewhere in lines, or not at all.
+ * Reports the progress of a long operation. On a terminal it draws a bar that is erased on close. Otherwise it prints
+ * periodic lines or nothing, depending on the factory method.
  */
 public final class Progress implements AutoCloseable {
     private static final int WIDTH = 30;
@@ -30,22 +31,22 @@ public final class Progress implements AutoCloseable {
         this.pause = terminal ? SECOND / 5 : pauseBetweenLines;
     }
 
-    /** Follows work that is measured in bytes. */
+    /** Creates a reporter that counts bytes. Without a terminal, it prints a line at most every 5 seconds. */
     public static Progress bytes(PrintStream out, String title) {
         return new Progress(out, title, HumanBytes::format, 5 * SECOND);
     }
 
-    /** Follows work that is measured in bytes, for a person at a terminal. */
+    /** Creates a reporter that counts bytes and prints only on a terminal. */
     public static Progress bytesAtTerminal(PrintStream out, String title) {
         return new Progress(out, title, HumanBytes::format, Long.MAX_VALUE);
     }
 
-    /** Follows work that is counted, for a person at a terminal. */
+    /** Creates a reporter that counts items and prints only on a terminal. */
     public static Progress countAtTerminal(PrintStream out, String title) {
         return new Progress(out, title, Long::toString, Long.MAX_VALUE);
     }
 
-    /** Shows how much is done. Any thread may tell. */
+    /** Updates the progress. This method is thread-safe. */
     public synchronized void show(long done, long total) {
         long now = System.nanoTime();
         if (now - shown >= pause) {
@@ -69,7 +70,7 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    /** The work is done. */
+    /** Erases the progress bar, if one was drawn. */
     @Override
     public synchronized void close() {
         if (terminal && shown != began) {

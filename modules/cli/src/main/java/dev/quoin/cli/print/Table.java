@@ -3,7 +3,7 @@ package dev.quoin.cli.print;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tables as etcd's tools draw them: titles in the middle of their columns, values at the right. */
+/** Draws tables in the style of etcd's tools, with centered titles and right-aligned values. */
 public final class Table {
     private final int[] widths;
     private final StringBuilder text = new StringBuilder();
@@ -18,7 +18,7 @@ public final class Table {
         }
     }
 
-    /** The lines of a table; each row has as many values as there are titles. */
+    /** Returns a formatted table. Each row must have one value per title. */
     public static String of(List<String> titles, List<List<String>> rows) {
         Table table = new Table(titles, rows);
         table.rule("┌┬┐");
@@ -31,7 +31,11 @@ public final class Table {
         return table.text.toString();
     }
 
-    /** @param part of the free space stands before a value: all of it, or a half */
+    /**
+     * Appends a row.
+     *
+     * @param part the divisor for the left padding: 1 aligns values to the right, 2 centers them
+     */
     private void line(List<String> values, int part) {
         List<String> cells = new ArrayList<>();
         for (int i = 0; i < widths.length; i++) {

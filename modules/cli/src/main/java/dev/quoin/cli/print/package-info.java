@@ -1,4 +1,4 @@
-/** Output for people and programs: tables, JSON, the progress of long work. */
+/** Output formatting: tables, JSON and progress bars. */
 @NullMarked
 package dev.quoin.cli.print;
 

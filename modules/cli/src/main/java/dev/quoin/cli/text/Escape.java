@@ -1,13 +1,13 @@
 package dev.quoin.cli.text;
 
-/** One escape sequence of a quoted string. */
+/** Decodes the escape sequences in a quoted Go string. */
 final class Escape {
     private static final String PLAIN = "abfnrtv\\\"";
     private static final String MEANT = "\u0007\b\f\n\r\t\u000b\\\"";
 
     private Escape() {}
 
-    /** Appends what the sequence at this place means, and answers with its length; 0 if it is no escape sequence. */
+    /** Appends the decoded escape sequence at the given index. Returns its length, or 0 if it is invalid. */
     static int read(String text, int at, StringBuilder value) {
         if (at + 1 >= text.length()) {
             return 0;

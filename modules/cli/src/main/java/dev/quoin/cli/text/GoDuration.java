@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as Go writes and reads them, such as {@code 1m30.5s}. */
+/** Parses and formats durations in Go's notation, such as {@code 1m30.5s}. */
 public final class GoDuration {
     private static final Pattern PART = Pattern.compile("([0-9]*(?:\\.[0-9]*)?)([^0-9.]*)");
     private static final Map<String, Long> UNITS = Map.of(
@@ -24,9 +24,9 @@ public final class GoDuration {
     private GoDuration() {}
 
     /**
-     * Reads a duration.
+     * Parses a duration.
      *
-     * @throws IllegalArgumentException with Go's message, if the text is none
+     * @throws IllegalArgumentException with Go's error message, if the text is not a valid duration
      */
     public static Duration parse(String text) {
         boolean negative = text.startsWith("-");
@@ -77,7 +77,7 @@ public final class GoDuration {
         return new IllegalArgumentException("time: invalid duration " + GoQuote.quote(text));
     }
 
-    /** The duration in Go's notation, as a byte string. */
+    /** Formats a duration in Go's notation, as a byte string. */
     public static String format(Duration duration) {
         long nanos = duration.toNanos();
         if (nanos == 0) {

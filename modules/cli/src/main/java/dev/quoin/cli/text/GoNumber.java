@@ -3,13 +3,13 @@ package dev.quoin.cli.text;
 import java.math.BigInteger;
 import java.util.Locale;
 
-/** Numbers and truth values as Go's {@code strconv} reads them, with its errors. */
+/** Parses integers and booleans like Go's {@code strconv}, with the same error messages. */
 public final class GoNumber {
     private static final BigInteger TWO_TO_64 = BigInteger.ONE.shiftLeft(64);
 
     private GoNumber() {}
 
-    /** A text that is no such value. Its message is Go's. */
+    /** Thrown if a value is malformed or out of range. The message matches Go's. */
     public static final class SyntaxException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -18,7 +18,7 @@ public final class GoNumber {
         }
     }
 
-    /** A signed 64-bit number; base 0 takes the base from a prefix such as {@code 0x}. */
+    /** Parses a signed 64-bit integer. If the base is 0, a prefix such as {@code 0x} determines it. */
     public static long parseInt(String text, int base) throws SyntaxException {
         BigInteger number = parse("ParseInt", text, base, true);
         if (number.bitLength() > 63) {
@@ -27,7 +27,7 @@ public final class GoNumber {
         return number.longValue();
     }
 
-    /** An unsigned 64-bit number. */
+    /** Parses an unsigned 64-bit integer. */
     public static long parseUint(String text, int base) throws SyntaxException {
         BigInteger number = parse("ParseUint", text, base, false);
         if (number.compareTo(TWO_TO_64) >= 0) {
@@ -36,7 +36,7 @@ public final class GoNumber {
         return number.longValue();
     }
 
-    /** A truth value: 1, t, T, TRUE, true, True and their opposites. */
+    /** Parses a boolean: 1, t, T, TRUE, true, True, or the corresponding forms of false. */
     public static boolean parseBool(String text) throws SyntaxException {
         return switch (text) {
             case "1", "t", "T", "TRUE", "true", "True" -> true;

@@ -5,11 +5,11 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Quoting as Go's {@code %q} does it, in both directions, on byte strings. */
+/** Quotes and unquotes byte strings in the format of Go's {@code %q}. */
 public final class GoQuote {
     private GoQuote() {}
 
-    /** The byte string in double quotes; what is not printable is escaped. */
+    /** Returns the byte string in double quotes, with unprintable characters escaped. */
     public static String quote(String raw) {
         StringBuilder quoted = new StringBuilder(raw.length() + 2).append('"');
         int at = 0;
@@ -62,7 +62,7 @@ public final class GoQuote {
         };
     }
 
-    /** The number of bytes of the UTF-8 character that begins here; 0 if none does. */
+    /** Returns the length in bytes of the UTF-8 sequence at the given index, or 0 if it is invalid. */
     public static int runeLength(String raw, int at) {
         int first = raw.charAt(at);
         int length = first < 0x80 ? 1 : first < 0xc2 ? 0 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 0;
@@ -79,9 +79,10 @@ public final class GoQuote {
     }
 
     /**
-     * Reads a quoted string at the beginning of the text.
+     * Parses a quoted string at the start of the text.
      *
-     * @return the string and the number of characters that it took, or null if no well-formed quoted string is there
+     * @return the value and the number of characters consumed, or null if the text does not start with a well-formed
+     *     quoted string
      */
     public static @Nullable Unquoted unquote(String text) {
         if (text.startsWith("`")) {
@@ -111,6 +112,6 @@ public final class GoQuote {
         return 1;
     }
 
-    /** A string that was quoted, and the length of its quoted form. */
+    /** An unquoted value and the length of its quoted form. */
     public record Unquoted(String value, int length) {}
 }

@@ -2,13 +2,13 @@ package dev.quoin.cli.text;
 
 import java.util.Locale;
 
-/** Sizes in units of a thousand, as endpoint status prints them: {@code 20 kB}, {@code 2.1 GB}. */
+/** Formats sizes in SI units, as {@code endpoint status} prints them: {@code 20 kB}, {@code 2.1 GB}. */
 public final class HumanBytes {
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
 
     private HumanBytes() {}
 
-    /** The size with its unit. One decimal place below ten. */
+    /** Formats a size with its unit. A scaled value below 10 has one decimal place. */
     public static String format(long bytes) {
         double size = bytes < 0 ? bytes + 0x1p64 : bytes;
         if (size < 10) {
@@ -16,7 +16,7 @@ public final class HumanBytes {
         }
         int power = (int) Math.floor(Math.log(size) / Math.log(1000));
         double value = Math.floor(size / Math.pow(1000, power) * 10 + 0.5) / 10;
-        // Go rounds 20.5 to the even neighbour, Java's format would not.
+        // Go rounds half to even (20.5 becomes 20), but String.format rounds half up.
         return value < 10
                 ? String.format(Locale.ROOT, "%.1f %s", value, UNITS[power])
                 : (long) Math.rint(value) + " " + UNITS[power];

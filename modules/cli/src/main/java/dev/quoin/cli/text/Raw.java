@@ -4,24 +4,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Byte strings: strings in which each character is one byte. Arguments, keys and values are bytes that need not be
- * UTF-8, and etcdctl passes them on unchanged. So command lines, and all that is said about them, have this form, and
- * the output writes each character as one byte.
+ * Converts byte strings, which are strings in which each character represents one byte.
+ *
+ * <p>Arguments, keys and values need not be valid UTF-8, and etcdctl passes them through unchanged. Command lines and
+ * the messages that quote them are therefore byte strings, and the output streams write each character as one byte.
  */
 public final class Raw {
     private Raw() {}
 
-    /** The byte string of a Unicode text: its UTF-8 bytes. */
+    /** Encodes Unicode text as a UTF-8 byte string. */
     public static String ofText(String text) {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    /** The Unicode text that a byte string holds as UTF-8. */
+    /** Decodes a UTF-8 byte string to Unicode text. */
     public static String text(String raw) {
         return new String(raw.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    /** An id as sixteen hexadecimal digits. */
+    /** Formats an ID as 16 hexadecimal digits. */
     public static String hex16(long id) {
         return HexFormat.of().toHexDigits(id);
     }

@@ -1,4 +1,4 @@
-/** Texts as Go writes and reads them: byte strings, quoting, numbers, durations, sizes. */
+/** Go-compatible parsing and formatting of byte strings, quoted strings, numbers, durations and sizes. */
 @NullMarked
 package dev.quoin.cli.text;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Command lines are read as etcdctl reads them. */
+/** Tests that command lines are parsed with etcdctl's grammar. */
 class GrammarTest {
     private final List<Arguments> ran = new ArrayList<>();
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
@@ -40,7 +40,7 @@ class GrammarTest {
         return errors.toString(StandardCharsets.UTF_8);
     }
 
-    /** Flags stand anywhere before two dashes, with or without an equals sign, as letters or words. */
+    /** Flags may appear anywhere before {@code --}, in short or long form, with or without an equals sign. */
     @ParameterizedTest
     @CsvSource({
         "get a --limit 3 --prefix, a, 3, true, simple",
@@ -52,7 +52,7 @@ class GrammarTest {
         "--debug get a -w=fields, a, 0, false, fields",
         "ge a, a, 0, false, simple"
     })
-    void flagsAndArgumentsAreToldApart(String line, String words, long limit, boolean prefix, String format) {
+    void separatesFlagsFromPositionalArguments(String line, String words, long limit, boolean prefix, String format) {
         assertThat(run(line)).as(said()).isZero();
         Arguments read = ran.getFirst();
         assertThat(read.words()).isEqualTo(List.of(words.split(" ")));
@@ -74,14 +74,14 @@ class GrammarTest {
                 "get --prefix=maybe | strconv.ParseBool: parsing \"maybe\": invalid syntax",
                 "gte | Error: unknown command \"gte\" for \"tool\"",
             })
-    void whatCannotBeReadIsNamed(String line, String message) {
+    void reportsParseErrors(String line, String message) {
         assertThat(run(line)).isEqualTo(ExitCode.ERROR);
         assertThat(said()).contains(message);
         assertThat(ran).isEmpty();
     }
 
     @Test
-    void someSwitchesTakeAWordAndSomeFlagsComeAgain() throws ParseException {
+    void parsesToggleValuesAndRepeatedFlags() throws ParseException {
         Command command = new Command("", "", "")
                 .flags(
                         Flag.toggle("check", "looks first"),
@@ -110,13 +110,13 @@ class GrammarTest {
     }
 
     @Test
-    void aCommandThatFailsSaysWhyAndHowItEnds() {
+    void failedCommandPrintsErrorAndReturnsExitCode() {
         assertThat(run("fail")).isEqualTo(ExitCode.BAD_ARGUMENTS);
         assertThat(said()).isEqualTo("Error: not so\n");
     }
 
     @Test
-    void aCommandThatOnlyHasOthersShowsThem() {
+    void commandWithoutActionListsSubcommands() {
         assertThat(run("member")).isZero();
         assertThat(output.toString(StandardCharsets.UTF_8)).contains("tool member [command]", "  add", "  list");
     }

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Words that bash offers behind the beginning of a line. */
+/** Tests the completions that bash offers for a partial command line. */
 class ScriptsTest {
     private static String offered(String line, boolean files) throws IOException {
         Command root = new Command("", "", "")
@@ -40,7 +40,7 @@ class ScriptsTest {
         "tool get '', --out --help, ''",
         "tool get -, --out --help --debug, --out --help --debug"
     })
-    void flagsWaitForADashWhereFilesAreMeant(String line, String offered, String amongFiles) throws IOException {
+    void offersFlagsOnlyAfterDashInFileMode(String line, String offered, String amongFiles) throws IOException {
         assertThat(offered(line, false)).isEqualTo(offered);
         assertThat(offered(line, true)).isEqualTo(amongFiles);
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class PrintTest {
     @Test
-    void aTableIsAsWideAsItsWidestValues() {
+    void columnsFitWidestValue() {
         assertThat(Table.of(List.of("ID", "NAME"), List.of(List.of("8f23", "ü"), List.of("1", "ab"))))
                 .isEqualTo("""
                         ┌──────┬──────┐
@@ -21,7 +21,7 @@ class PrintTest {
     }
 
     @Test
-    void jsonIsEscapedAsByGo() {
+    void escapesJsonLikeGo() {
         Json json = new Json()
                 .open()
                 .name("text")

@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Texts as Go writes and reads them. */
+/** Tests Go-compatible parsing and formatting. */
 class TextTest {
     @ParameterizedTest
     @CsvSource({"0s, 0", "1ns, 1", "1.5ms, 1500000", "2s, 2000000000", "1m0.5s, 60500000000", "1h0m0s, 3600000000000"})
-    void durationsAreWrittenAndReadAlike(String text, long nanos) {
+    void durationsRoundTrip(String text, long nanos) {
         assertThat(GoDuration.format(Duration.ofNanos(nanos))).isEqualTo(text);
         assertThat(GoDuration.parse(text)).isEqualTo(Duration.ofNanos(nanos));
     }
@@ -25,12 +25,12 @@ class TextTest {
         ".s, invalid duration \".s\"",
         "9999999999h, invalid duration \"9999999999h\""
     })
-    void whatIsNoDurationIsNamed(String text, String message) {
+    void rejectsInvalidDurationWithGoMessage(String text, String message) {
         assertThatThrownBy(() -> GoDuration.parse(text)).hasMessage("time: " + message);
     }
 
     @Test
-    void quotingKeepsEveryByte() {
+    void quotingPreservesEveryByte() {
         StringBuilder all = new StringBuilder("plain \"quoted\" \\ " + Raw.ofText("ü €"));
         for (char each = 0; each < 256; each++) {
             all.append(each);
@@ -43,7 +43,7 @@ class TextTest {
 
     @ParameterizedTest
     @CsvSource({"9, 9 B", "20480, 20 kB", "999999, 1000 kB", "2147483648, 2.1 GB", "-1, 18 EB"})
-    void sizesHaveTheUnitThatFits(long bytes, String text) {
+    void formatsSizesInSiUnits(long bytes, String text) {
         assertThat(HumanBytes.format(bytes)).isEqualTo(text);
     }
 }
