@@ -1,4 +1,4 @@
-/** {@code quoinctl}: the command line client, compatible with etcdctl. */
+/** {@code quoinctl}, the etcdctl-compatible command-line client. */
 module dev.quoin.ctl {
     requires static org.jspecify;
     requires dev.quoin.cli;

@@ -34,15 +34,19 @@ import dev.quoin.ctl.command.watch.WatchCommand;
 import dev.quoin.ctl.run.Global;
 import dev.quoin.ctl.run.Groups;
 
-/** The tree of all commands. */
+/** Builds the command tree. */
 final class Commands {
     private Commands() {}
 
-    /** @param program the name that the tool was called by */
+    /**
+     * Returns the root command.
+     *
+     * @param program the name that the tool was invoked with
+     */
     static Command root(String program) {
         Command root = new Command("", "", "A command line client for etcd and Quoin.").inheritedFlags(Global.flags());
         if (program.equals("etcdctl")) {
-            // Its own commands are all that there are to be meant.
+            // When invoked as etcdctl, do not suggest commands that etcdctl lacks.
             root.withoutSuggesting(Groups.OVERVIEW);
         }
         return root.with(

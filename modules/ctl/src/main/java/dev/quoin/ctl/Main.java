@@ -9,18 +9,18 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.logging.LogManager;
 
-/** Starts {@code quoinctl}. */
+/** The entry point of {@code quoinctl}. */
 public final class Main {
     private Main() {}
 
     public static void main(String[] words) {
-        // Byte strings are printed as they are: each character is one byte.
+        // Output consists of byte strings, so write each character as one byte.
         System.setOut(new PrintStream(
                 new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)),
                 false,
                 StandardCharsets.ISO_8859_1));
         System.setErr(new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.ISO_8859_1));
-        // What a library would log is said in the tool's own words.
+        // Disable library logging. The tool reports errors itself.
         LogManager.getLogManager().reset();
         int code = run(words);
         System.out.flush();

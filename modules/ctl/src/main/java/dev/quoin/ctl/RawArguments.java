@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** The arguments as byte strings. Java decodes arguments as the locale says, which loses bytes; Linux keeps them. */
+/**
+ * Recovers the arguments as byte strings. Java decodes arguments with the locale's charset, which can lose bytes, so
+ * non-ASCII arguments are read from {@code /proc/self/cmdline} if it is available.
+ */
 final class RawArguments {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
 

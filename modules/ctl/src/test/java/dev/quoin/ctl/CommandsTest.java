@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a command line asks of a member, and what it prints of the answer. */
+/** Tests the requests that a command line sends and the output that it prints. */
 class CommandsTest {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final PrintStream usualOutput = System.out;
@@ -75,7 +75,7 @@ class CommandsTest {
                 "user add u:secret | UserAdd name: \"u\" password: \"secret\" options { }",
                 "user grant-role u r | UserGrantRole user: \"u\" role: \"r\"",
             })
-    void asksForWhatTheLineSays(String line, String request) {
+    void sendsRequestForCommandLine(String line, String request) {
         assertThat(run(line)).as(output.toString(ISO_8859_1)).isZero();
         assertThat(member.requests()).contains(request);
     }
@@ -92,14 +92,14 @@ class CommandsTest {
                 "member remove z | bad member ID",
                 "role grant-permission r admin a | ",
             })
-    void asksNothingWhenTheLineIsWrong(String line, String message) {
+    void sendsNoRequestForInvalidCommandLine(String line, String message) {
         assertThat(run(line)).isNotZero();
         assertThat(output.toString(ISO_8859_1)).contains(message == null ? "Error" : message);
         assertThat(member.requests()).isEmpty();
     }
 
     @Test
-    void aTransactionIsReadFromStandardInput() {
+    void readsTransactionFromStandardInput() {
         System.setIn(new ByteArrayInputStream("""
                 mod("a") > "5"
                 value("b") = "x y"
@@ -122,7 +122,7 @@ class CommandsTest {
 
     @ParameterizedTest
     @CsvSource({"'get a', 'a\nb\n'", "'get a --print-value-only', 'b\n'", "'get a --hex', '\\x61\n\\x62\n'"})
-    void printsWhatTheMemberAnswers(String line, String printed) {
+    void printsResponse(String line, String printed) {
         KeyValue pair = KeyValue.newBuilder()
                 .setKey(ByteString.copyFromUtf8("a"))
                 .setValue(ByteString.copyFromUtf8("b"))
@@ -135,7 +135,7 @@ class CommandsTest {
     }
 
     @Test
-    void aMemberThatIsGoneIsNamedByTheExitCode() {
+    void exitsWithErrorIfMemberIsUnreachable() {
         member.close();
         assertThat(run("get a --command-timeout=200ms")).isEqualTo(ExitCode.ERROR);
         assertThat(output.toString(ISO_8859_1)).contains("context deadline exceeded");

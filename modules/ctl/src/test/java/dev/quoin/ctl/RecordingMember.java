@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A member that notes what it is asked, and answers as it was told to. Unary methods only. */
+/** A fake member that records requests and returns preset responses. It supports only unary methods. */
 final class RecordingMember extends HandlerRegistry implements AutoCloseable {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final Map<EtcdMethods, Message> responses = new EnumMap<>(EtcdMethods.class);
@@ -39,12 +39,12 @@ final class RecordingMember extends HandlerRegistry implements AutoCloseable {
         return endpoint;
     }
 
-    /** Sets the answer to a method. Without one, it is an empty message. */
+    /** Sets the response to a method. The default is an empty message. */
     void answer(EtcdMethods method, Message response) {
         responses.put(method, response);
     }
 
-    /** What was asked: the method's name, and the request in protobuf's text format. */
+    /** Returns the requests received, each as the method name followed by the request in Protobuf text format. */
     List<String> requests() {
         return requests;
     }

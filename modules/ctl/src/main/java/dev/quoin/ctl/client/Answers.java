@@ -5,7 +5,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** The answers of a server's stream, one at a time: the server waits for a reader that is slow. */
+/** Reads the responses of a server stream one at a time, so a slow reader applies backpressure to the server. */
 public final class Answers<R extends Message> {
     private final Iterator<Message> answers;
     private final Class<R> type;
@@ -15,7 +15,7 @@ public final class Answers<R extends Message> {
         this.type = type;
     }
 
-    /** The next answer, or null if there is none left. */
+    /** Returns the next response, or null at the end of the stream. */
     public @Nullable R next() throws RpcException {
         try {
             return answers.hasNext() ? type.cast(answers.next()) : null;

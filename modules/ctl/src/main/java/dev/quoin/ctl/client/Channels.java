@@ -12,7 +12,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Connections to a cluster: calls go to its members in turn, past those that do not answer. */
+/** Opens gRPC channels to a cluster. Calls are distributed round-robin, skipping unreachable members. */
 final class Channels {
 
     private static final long STOP_MILLIS = 50;
@@ -21,13 +21,13 @@ final class Channels {
 
     private Channels() {}
 
-    /** One thread carries all connections of the process: a command line tool has little to do at once. */
+    /** The event loop for all connections. One thread is enough for a command-line tool. */
     private static final class Loop {
         static final EventLoopGroup GROUP = new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("connections", true), NioIoHandler.newFactory());
     }
 
-    /** Ends the thread of the connections. It sits in native code, so the JVM would wait 300 ms for it at the end. */
+    /** Stops the event loop thread. It blocks in native code, so the JVM would otherwise wait 300 ms for it on exit. */
     static void stop() {
         if (opened) {
             Loop.GROUP.shutdownGracefully(0, STOP_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly(STOP_MILLIS);
@@ -67,7 +67,7 @@ final class Channels {
         }
     }
 
-    /** The files that the flags name must be right even where the endpoints turn out to need none. */
+    /** Validates the TLS files given in the flags, even if no endpoint uses TLS. */
     static void check(TlsConfig tls) throws TlsException {
         if (tls.isWanted()) {
             Tls.context(tls);

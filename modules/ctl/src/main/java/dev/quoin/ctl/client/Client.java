@@ -17,7 +17,7 @@ import io.grpc.stub.ClientCalls;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** A client of one cluster. Calls block; any number of threads may make them. */
+/** A blocking, thread-safe client for one cluster. */
 public final class Client implements AutoCloseable {
     private static final int ATTEMPTS = 100;
     private static final long BACKOFF_MILLIS = 25;
@@ -40,10 +40,10 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Opens a client and logs in where there is a password. Connections are made when the first call needs them.
+     * Opens a client and authenticates if a password is configured. Connections are opened on first use.
      *
-     * @throws TlsException if certificates cannot be used
-     * @throws RpcException if logging in fails, or takes longer than the dial timeout
+     * @throws TlsException if a certificate or key cannot be loaded
+     * @throws RpcException if authentication fails or exceeds the dial timeout
      */
     public static Client open(ClientConfig config) throws TlsException, RpcException {
         Channels.check(config.tls());
@@ -81,16 +81,16 @@ public final class Client implements AutoCloseable {
         }
     }
 
-    /** How this client was opened. */
+    /** Returns the configuration that this client was opened with. */
     public ClientConfig config() {
         return config;
     }
 
     /**
-     * Calls a method with one answer. What changes nothing is tried again, at the next member, until the limit is
-     * reached.
+     * Calls a unary method. If a member is unavailable, an idempotent call is retried on the next member until the
+     * deadline.
      *
-     * @throws RpcException if the cluster refused, or did not answer in time
+     * @throws RpcException if the cluster rejects the request or does not respond in time
      */
     public <R extends Message> R call(EtcdMethods method, Message request, Class<R> answer, Limit limit)
             throws RpcException {
@@ -117,7 +117,7 @@ public final class Client implements AutoCloseable {
         }
     }
 
-    /** A stream of answers to one request. */
+    /** Calls a server-streaming method. */
     public <R extends Message> Answers<R> stream(EtcdMethods method, Message request, Class<R> answer, Limit limit)
             throws RpcException {
         logIn(limit);
@@ -130,7 +130,7 @@ public final class Client implements AutoCloseable {
                 answer);
     }
 
-    /** A stream in both directions, which ends when a member finds that the cluster has no leader. */
+    /** Opens a bidirectional stream that requires a leader: the member closes it if the cluster has none. */
     <R extends Message> Duplex<R> duplex(EtcdMethods method, Class<R> answer) throws RpcException {
         logIn(Limit.in(config.dialTimeout().isPositive() ? config.dialTimeout() : java.time.Duration.ofSeconds(5)));
         ClientCall<Message, Message> call =
@@ -172,7 +172,7 @@ public final class Client implements AutoCloseable {
         return limit.isBounded() ? options.withDeadlineAfter(limit.nanosLeft(), TimeUnit.NANOSECONDS) : options;
     }
 
-    /** Waits a little, once in as many attempts as it takes to ask a majority of the members. */
+    /** Backs off after every n-th attempt, where n is a majority of the endpoints. */
     private void pause(int attempt, Limit limit) {
         int quorum = config.endpoints().size() / 2 + 1;
         if (attempt % quorum != 0) {
@@ -187,7 +187,7 @@ public final class Client implements AutoCloseable {
         }
     }
 
-    /** Ends all connections of the process, which is about to end itself. */
+    /** Closes all connections of the process. Call this only just before the process exits. */
     public static void stopAll() {
         Channels.stop();
     }

@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How to reach a cluster.
+ * The connection settings for a cluster.
  *
- * @param endpoints where its members listen, one at least
- * @param dialTimeout how long logging in may take
- * @param keepAliveTime how long a silent connection is left alone
- * @param keepAliveTimeout how long the answer to a ping may take
- * @param maxSend the largest request in bytes; 0 for 2 MiB
- * @param maxReceive the largest response in bytes; 0 for no limit
- * @param tls certificates
- * @param credentials who asks
+ * @param endpoints the members' client endpoints; at least one
+ * @param dialTimeout the timeout for authentication
+ * @param keepAliveTime the idle time after which a connection is pinged
+ * @param keepAliveTimeout the timeout for the response to a ping
+ * @param maxSend the maximum request size in bytes, or 0 for 2 MiB
+ * @param maxReceive the maximum response size in bytes, or 0 for no limit
+ * @param tls the TLS settings
+ * @param credentials the credentials to authenticate with
  */
 public record ClientConfig(
         List<String> endpoints,
@@ -25,7 +25,7 @@ public record ClientConfig(
         TlsConfig tls,
         Credentials credentials) {
 
-    /** The same for other endpoints. */
+    /** Returns a copy of this configuration with different endpoints. */
     public ClientConfig at(List<String> others) {
         return new ClientConfig(
                 others, dialTimeout, keepAliveTime, keepAliveTimeout, maxSend, maxReceive, tls, credentials);

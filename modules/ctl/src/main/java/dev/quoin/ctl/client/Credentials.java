@@ -1,16 +1,16 @@
 package dev.quoin.ctl.client;
 
 /**
- * Who asks: a user with a password, or a token. All of it is empty for nobody in particular. Byte strings.
+ * A user name and password, or a token. All fields are byte strings, and all are empty for an anonymous client.
  *
- * @param user the user's name
+ * @param user the user name
  * @param password the user's password
- * @param token a token that was issued before
+ * @param token a previously issued token
  */
 public record Credentials(String user, String password, String token) {
     public static final Credentials NONE = new Credentials("", "", "");
 
-    /** Whether a token must be asked for. */
+    /** Returns true if a user name and password are set, which the client exchanges for a token. */
     boolean hasPassword() {
         return !user.isEmpty() && !password.isEmpty();
     }

@@ -3,7 +3,7 @@ package dev.quoin.ctl.client;
 import java.io.ByteArrayOutputStream;
 import java.util.HexFormat;
 
-/** Wraps the older forms of private keys into PKCS #8, the only one that Java reads. */
+/** Converts PKCS #1 and SEC 1 private keys to PKCS #8, the only format that Java reads. */
 final class Der {
     private static final byte[] VERSION_0 = HexFormat.of().parseHex("020100");
     private static final byte[] RSA = HexFormat.of().parseHex("300d06092a864886f70d0101010500");
@@ -15,7 +15,7 @@ final class Der {
         return item(0x30, VERSION_0, RSA, item(0x04, pkcs1));
     }
 
-    /** The curve's name stands in the key itself, under the tag 0xa0. */
+    /** Converts a SEC 1 key. The curve's OID is copied from the key's field with tag 0xa0. */
     static byte[] ecToPkcs8(byte[] sec1) throws TlsException {
         for (int at = 0; at + 2 < sec1.length; at++) {
             int length = sec1[at + 1];

@@ -9,15 +9,15 @@ import javax.naming.NamingException;
 import javax.naming.directory.Attribute;
 import javax.naming.directory.InitialDirContext;
 
-/** Finds endpoints by SRV records of the domain name system. */
+/** Discovers endpoints from DNS SRV records. */
 public final class Discovery {
     private Discovery() {}
 
     /**
-     * The endpoints of a domain: those with TLS first.
+     * Returns the endpoints of a domain, with TLS endpoints first.
      *
-     * @param name the cluster's name, or empty
-     * @throws NamingException if neither record can be had
+     * @param name the cluster name, or an empty string
+     * @throws NamingException if a lookup fails or neither SRV record exists
      */
     public static List<String> find(String domain, String name) throws NamingException {
         String suffix = name.isEmpty() ? "" : "-" + name;
@@ -29,7 +29,7 @@ public final class Discovery {
         return endpoints;
     }
 
-    @SuppressWarnings("BanJNDI") // the name service provider reads records and deserialises nothing
+    @SuppressWarnings("BanJNDI") // The DNS provider only reads records and deserializes nothing.
     private static List<String> records(String name, String scheme) throws NamingException {
         Hashtable<String, String> settings = new Hashtable<>();
         settings.put("java.naming.factory.initial", "com.sun.jndi.dns.DnsContextFactory");

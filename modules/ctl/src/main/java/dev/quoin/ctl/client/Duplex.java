@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream in both directions. One answer is asked for at a time, so a server waits for a reader that is slow, and no
- * more than two events ever wait here.
+ * A bidirectional stream. It requests one response at a time, so a slow reader applies backpressure to the server and
+ * the queue never holds more than two events.
  */
 final class Duplex<R extends Message> implements AutoCloseable {
     private final ClientCall<Message, Message> call;
@@ -45,7 +45,7 @@ final class Duplex<R extends Message> implements AutoCloseable {
         }
     }
 
-    /** Sends a request; after the end of the stream, it does nothing. */
+    /** Sends a request. Does nothing if the stream has ended. */
     synchronized void send(Message request) {
         if (failure == null) {
             call.sendMessage(request);
@@ -53,7 +53,7 @@ final class Duplex<R extends Message> implements AutoCloseable {
     }
 
     /**
-     * The next answer, or null if none came in time.
+     * Returns the next response, or null on timeout.
      *
      * @throws RpcException if the stream has ended
      */

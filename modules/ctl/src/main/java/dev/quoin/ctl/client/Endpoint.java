@@ -6,26 +6,26 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * Where a member listens.
+ * A member's client endpoint.
  *
- * @param text as it was given
- * @param address host and port, or the path of a socket
- * @param authority the name that a certificate is checked for
- * @param socket whether the address is the path of a socket
- * @param security whether TLS is demanded, ruled out, or left to the flags
+ * @param text the endpoint as the user gave it
+ * @param address the host and port, or the path of a Unix socket
+ * @param authority the name that the server's certificate is verified against
+ * @param socket whether the address is the path of a Unix socket
+ * @param security whether TLS is required, disabled, or determined by the flags
  */
 public record Endpoint(String text, String address, String authority, boolean socket, Security security) {
 
-    /** What the scheme of an endpoint says about TLS. */
+    /** The TLS mode that an endpoint's scheme implies. */
     public enum Security {
         REQUIRED,
         NONE,
         OPTIONAL
     }
 
-    /** Reads an endpoint: {@code host:port}, {@code http(s)://host:port} or {@code unix(s)://path}. */
+    /** Parses an endpoint: {@code host:port}, {@code http(s)://host:port} or {@code unix(s)://path}. */
     public static Endpoint of(String text) {
-        // Schemes are the same in small and capital letters.
+        // Schemes are case-insensitive.
         String scheme = text.substring(0, Math.max(0, text.indexOf(':'))).toLowerCase(Locale.ROOT);
         if (scheme.equals("unix") || scheme.equals("unixs")) {
             String rest = text.substring(scheme.length() + 1);
@@ -57,14 +57,14 @@ public record Endpoint(String text, String address, String authority, boolean so
         return new Endpoint(text, text, text, false, Security.OPTIONAL);
     }
 
-    /** The host without the port, or the whole address if there is no port. */
+    /** Returns the host without the port, or the whole address if there is no port. */
     public String host() {
         int colon = address.lastIndexOf(':');
         String host = colon < 0 ? address : address.substring(0, colon);
         return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** The port; gRPC's 443 where none is named. */
+    /** Returns the port, gRPC's default of 443 if there is none, or -1 if it is malformed. */
     public int port() {
         int colon = address.lastIndexOf(':');
         try {

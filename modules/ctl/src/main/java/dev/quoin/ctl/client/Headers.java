@@ -8,7 +8,7 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 
-/** Sends headers with a call. */
+/** Adds headers to a call. */
 record Headers(Metadata headers) implements ClientInterceptor {
 
     @Override

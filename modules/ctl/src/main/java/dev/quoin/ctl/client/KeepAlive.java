@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Keeps a lease alive: asks again when a third of its time is over, and at another member where one fails. */
+/** Keeps a lease alive. Renews it after a third of its TTL, and switches to another member on failure. */
 public final class KeepAlive {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -21,7 +21,7 @@ public final class KeepAlive {
     public KeepAlive(Client client, long lease) {
         this.client = client;
         this.request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
-        // As long as it may take to get the first answer.
+        // The initial deadline applies until the first response provides the TTL.
         this.end =
                 System.nanoTime() + client.config().dialTimeout().plusSeconds(1).toNanos();
     }
@@ -47,7 +47,7 @@ public final class KeepAlive {
         }
     }
 
-    /** Keeps the lease alive until it is gone, or until nobody answered for as long as it lives, or until stopped. */
+    /** Renews the lease until it no longer exists, no response arrives for a full TTL, or {@link #stop} is called. */
     public void run(Consumer<LeaseKeepAliveResponse> onAnswer) throws RpcException {
         try {
             while (!isOver()) {
@@ -61,7 +61,7 @@ public final class KeepAlive {
         }
     }
 
-    /** Ends {@link #run} soon. */
+    /** Asks {@link #run} to return, without waiting for it. */
     public void stop() {
         stopped = true;
     }
@@ -70,7 +70,7 @@ public final class KeepAlive {
         return stopped || System.nanoTime() - end >= 0;
     }
 
-    /** Answers whether the lease is gone, rather than the stream. */
+    /** Renews the lease on one stream. Returns false if the stream failed, or true if renewal is finished. */
     private boolean renewUntilFailure(Consumer<LeaseKeepAliveResponse> onAnswer) throws InterruptedException {
         try (Duplex<LeaseKeepAliveResponse> stream =
                 client.duplex(EtcdMethods.LEASE_KEEP_ALIVE, LeaseKeepAliveResponse.class)) {

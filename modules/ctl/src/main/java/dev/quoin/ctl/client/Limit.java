@@ -2,7 +2,7 @@ package dev.quoin.ctl.client;
 
 import java.time.Duration;
 
-/** When a command must be done. Several calls of one command share a limit. */
+/** A deadline, which several calls of one command can share. */
 public final class Limit {
     private final long end;
     private final boolean bounded;
@@ -12,12 +12,12 @@ public final class Limit {
         this.bounded = bounded;
     }
 
-    /** From now on. */
+    /** Returns a deadline that expires after the given duration. */
     public static Limit in(Duration duration) {
         return new Limit(System.nanoTime() + duration.toNanos(), true);
     }
 
-    /** None: the command goes on until it is told to end. */
+    /** Returns a deadline that never expires. */
     public static Limit none() {
         return new Limit(0, false);
     }
@@ -26,7 +26,7 @@ public final class Limit {
         return bounded;
     }
 
-    /** What is left; not more than zero if nothing is. */
+    /** Returns the remaining time, which is zero or negative after the deadline. */
     long nanosLeft() {
         return bounded ? end - System.nanoTime() : Long.MAX_VALUE;
     }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Tells gRPC where the members are: one group of addresses for each endpoint. */
+/** A gRPC name resolver that returns one address group per endpoint. */
 final class Members extends NameResolverProvider {
     static final String SCHEME = "etcd-endpoints";
 
@@ -80,7 +80,7 @@ final class Members extends NameResolverProvider {
             }
         }
 
-        /** Only names need a thread of their own: to ask for them takes time. */
+        /** Resolves the endpoints. DNS lookups block, so host names are resolved on the offload executor. */
         private void resolve(Listener2 toTell) {
             boolean numeric = endpoints.stream().allMatch(each -> each.socket() || isNumeric(each.host()));
             if (numeric || executor == null) {

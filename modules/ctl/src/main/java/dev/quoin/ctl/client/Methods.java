@@ -15,10 +15,10 @@ import java.io.InputStream;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The methods of the API in gRPC's terms, and which of them may be called again. */
+/** Provides the gRPC descriptors of the API methods and determines which methods are safe to retry. */
 final class Methods {
 
-    /** Those that etcd's client repeats when a member is not available: doing them twice changes nothing. */
+    /** The idempotent methods that etcd's client retries if a member is unavailable. */
     private static final Set<EtcdMethods> REPEATABLE = EnumSet.of(
             KV_RANGE,
             LEASE_GRANT,

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads certificates and keys in the PEM forms that etcd's users have. */
+/** Reads certificates and private keys in the PEM formats that are used with etcd. */
 final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----", Pattern.DOTALL);
@@ -48,7 +48,7 @@ final class Pem {
         return blocks;
     }
 
-    /** The certificates of a file, in their order. */
+    /** Returns the certificates in a file, in file order. */
     static List<X509Certificate> certificates(String file) throws TlsException {
         List<X509Certificate> certificates = new ArrayList<>();
         for (Block block : blocks(file)) {
@@ -68,7 +68,7 @@ final class Pem {
         }
     }
 
-    /** The private key of a file: PKCS #8, PKCS #1 or SEC 1. */
+    /** Returns the private key in a file, which may be in PKCS #8, PKCS #1 or SEC 1 format. */
     static PrivateKey privateKey(String file) throws TlsException {
         for (Block block : blocks(file)) {
             switch (block.kind()) {

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A call that failed. Its message is what etcd's client says about it, as a byte string. */
+/** Thrown if a call fails. The message is a byte string that matches the error text of etcd's client. */
 public final class RpcException extends Exception {
     private static final long serialVersionUID = 1;
     private static final Set<String> TEXTS =
@@ -66,38 +66,38 @@ public final class RpcException extends Exception {
                 : description;
     }
 
-    /** The message as a byte string. Never null. */
+    /** Returns the message as a byte string, never null. */
     public String text() {
         String message = getMessage();
         return message == null ? "" : message;
     }
 
-    /** The same failure with words before its message. */
+    /** Returns a copy of this exception with a prefix added to the message. */
     public RpcException prefixed(String before) {
         return new RpcException(before + text(), code, description);
     }
 
-    /** Whether the server answered with this error. */
+    /** Returns true if the server responded with the given error. */
     public boolean is(EtcdError error) {
         return description.equals(error.text());
     }
 
-    /** Whether the server has decided on the request: it was refused, and nothing of it will happen later. */
+    /** Returns true if the server definitely rejected the request, so that it cannot take effect later. */
     public boolean isRefusal() {
         return TEXTS.contains(description) && !isUnavailable() && !isTimeout();
     }
 
-    /** Whether there was no answer in time. */
+    /** Returns true if the deadline was exceeded. */
     public boolean isTimeout() {
         return code == Status.Code.DEADLINE_EXCEEDED;
     }
 
-    /** Whether another attempt, perhaps at another member, may succeed. */
+    /** Returns true if a retry, possibly on another member, may succeed. */
     boolean isUnavailable() {
         return code == Status.Code.UNAVAILABLE;
     }
 
-    /** Whether the answer says that the server does not know the method. */
+    /** Returns true if the server does not implement the method. */
     public boolean isUnimplemented() {
         return code == Status.Code.UNIMPLEMENTED;
     }

@@ -14,7 +14,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.TrustManagerFactory;
 
-/** TLS towards the members. */
+/** Builds the TLS context for gRPC connections to members. */
 final class Tls {
     private Tls() {}
 

@@ -1,14 +1,14 @@
 package dev.quoin.ctl.client;
 
 /**
- * What the flags say about TLS. Names of files are empty where none is given.
+ * The TLS settings from the flags. A file name is empty if its flag is not set.
  *
- * @param certFile the client's certificate
- * @param keyFile its key
- * @param caFile whom to trust
- * @param serverName the name that certificates are checked for instead of the endpoint's
- * @param insecureTransport whether endpoints without a scheme are dialled in clear
- * @param skipVerify whether any server's certificate will do
+ * @param certFile the client certificate
+ * @param keyFile the client's private key
+ * @param caFile the trusted CA certificates
+ * @param serverName the name to verify server certificates against, instead of the endpoint's host
+ * @param insecureTransport whether endpoints without a scheme use plaintext
+ * @param skipVerify whether to skip verification of server certificates
  */
 public record TlsConfig(
         String certFile,
@@ -18,7 +18,7 @@ public record TlsConfig(
         boolean insecureTransport,
         boolean skipVerify) {
 
-    /** Whether the flags ask for TLS. */
+    /** Returns true if any flag requests TLS. */
     boolean isWanted() {
         return !certFile.isEmpty()
                 || !keyFile.isEmpty()

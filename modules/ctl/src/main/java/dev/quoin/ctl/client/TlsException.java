@@ -1,6 +1,6 @@
 package dev.quoin.ctl.client;
 
-/** Certificates or keys that cannot be used. */
+/** Thrown if a certificate or key cannot be used. */
 public final class TlsException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -5,7 +5,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Takes any certificate: {@code --insecure-skip-tls-verify}. */
+/** Accepts any certificate, for {@code --insecure-skip-tls-verify}. */
 final class TrustAnybody extends X509ExtendedTrustManager {
 
     @Override

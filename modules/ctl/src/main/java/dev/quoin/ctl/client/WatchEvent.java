@@ -5,10 +5,10 @@ import dev.quoin.protocol.rpc.WatchResponse;
 import io.grpc.Status;
 
 /**
- * What a watch tells.
+ * A notification from a watch.
  *
- * @param response events, progress or an end
- * @param failure why the watch ended, as a byte string; empty where it goes on
+ * @param response the events, progress notification or cancellation
+ * @param failure the reason why the watch ended, as a byte string; empty if the watch is still active
  */
 public record WatchEvent(WatchResponse response, String failure) {
 
@@ -26,7 +26,7 @@ public record WatchEvent(WatchResponse response, String failure) {
                         .text();
     }
 
-    /** Whether it tells no more than how far the watch has come. */
+    /** Returns true if this is a progress notification. */
     public boolean isProgress() {
         return response.getEventsCount() == 0
                 && !response.getCanceled()
@@ -35,7 +35,7 @@ public record WatchEvent(WatchResponse response, String failure) {
                 && response.getHeader().getRevision() != 0;
     }
 
-    /** Whether nothing follows. */
+    /** Returns true if the watch was canceled, so no more notifications follow. */
     public boolean isLast() {
         return response.getCanceled();
     }

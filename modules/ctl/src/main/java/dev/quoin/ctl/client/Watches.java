@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches over one stream. When the stream breaks, each watch goes on at another member where it stood, so that events
- * are neither lost nor told twice. One thread reads the stream and tells the events.
+ * Multiplexes watches over one stream. If the stream breaks, each watch resumes from its next revision on another
+ * member, so events are neither lost nor duplicated. One thread reads the stream and calls the listeners.
  */
 public final class Watches implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -29,7 +29,7 @@ public final class Watches implements AutoCloseable {
     private @Nullable Duplex<WatchResponse> stream;
     private volatile boolean closed;
     private volatile boolean open;
-    /** Progress was asked for and not told yet. Each newly opened stream asks again. */
+    /** True while a progress request is pending. The request is sent again on each new stream. */
     private boolean progressWanted;
 
     public Watches(Client client) {
@@ -50,7 +50,7 @@ public final class Watches implements AutoCloseable {
         }
     }
 
-    /** Keeps the stream open while no watch is left, too. */
+    /** Keeps the stream open even if no watches remain. */
     public void keepOpen() {
         open = true;
     }
@@ -59,7 +59,7 @@ public final class Watches implements AutoCloseable {
         return closed;
     }
 
-    /** Starts a watch. The listener is told by the thread in {@link #run}. */
+    /** Starts a watch. The listener is called on the thread that executes {@link #run}. */
     public synchronized void add(WatchCreateRequest request, Consumer<WatchEvent> listener) {
         Watch watch = new Watch(request, listener);
         starting.add(watch);
@@ -72,7 +72,7 @@ public final class Watches implements AutoCloseable {
         to.send(WatchRequest.newBuilder().setCreateRequest(watch.request).build());
     }
 
-    /** Asks how far the watches have come, now or as soon as there is a stream. */
+    /** Requests a progress notification. If no stream is open yet, the request is sent when one opens. */
     public synchronized void requestProgress() {
         progressWanted = true;
         if (stream != null) {
@@ -86,7 +86,7 @@ public final class Watches implements AutoCloseable {
                 .build());
     }
 
-    /** Reads the stream until no watch is left, or until closed. */
+    /** Reads the stream until no watches remain or this object is closed. */
     public void run() throws RpcException {
         try {
             while (!closed && !isDone()) {

@@ -11,11 +11,11 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** The same TLS settings for Java's HTTP client, which reads metrics. */
+/** Applies the TLS settings to Java's HTTP client, which fetches metrics. */
 public final class WebTls {
     private WebTls() {}
 
-    /** A context with the certificates that the flags name. */
+    /** Returns a TLS context with the configured certificates. */
     public static SSLContext context(TlsConfig config) throws TlsException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");

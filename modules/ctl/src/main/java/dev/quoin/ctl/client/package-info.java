@@ -1,4 +1,4 @@
-/** The client of a cluster: endpoints, TLS, credentials, calls with their retries, streams, and what errors say. */
+/** The cluster client: endpoints, TLS, credentials, calls with retries, streams and error messages. */
 @NullMarked
 package dev.quoin.ctl.client;
 

@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file of contexts. It may hold passwords, so it is only ever readable by its owner, and a file that others can
- * read is refused. A change replaces the whole file at once. Its form is described in {@code docs/quoinctl.md}.
+ * Reads and writes the contexts file, whose format is described in {@code docs/quoinctl.md}. The file may contain
+ * passwords, so it is created with owner-only permissions and is rejected if other users have access. Each update
+ * replaces the file atomically.
  */
 public final class Contexts {
     static final int VERSION = 1;
@@ -34,7 +35,7 @@ public final class Contexts {
         this.file = file;
     }
 
-    /** The contents of the file. Gson fills it. */
+    /** The contents of the file, as deserialized by Gson. */
     private static final class Content {
         int version = VERSION;
 
@@ -51,7 +52,7 @@ public final class Contexts {
             return contexts;
         }
 
-        /** Gson leaves null where the file has it, and where it has nothing. */
+        /** Rejects null entries, which Gson produces for both explicit nulls and missing values. */
         void requireWhole() {
             all().forEach((name, flags) -> {
                 if (flags == null
@@ -62,7 +63,7 @@ public final class Contexts {
         }
     }
 
-    /** The user's file: named by {@code QUOINCTL_CONTEXTS}, or in the configuration folder. */
+    /** Returns the path in {@code QUOINCTL_CONTEXTS}, or the default file in the user's configuration directory. */
     public static Path file() {
         String named = System.getenv("QUOINCTL_CONTEXTS");
         if (named != null && !named.isEmpty()) {
@@ -75,23 +76,23 @@ public final class Contexts {
         return base.resolve("quoin").resolve("contexts.json");
     }
 
-    /** The name of the context that is used where none is named; empty if there is none. */
+    /** Returns the name of the default context, or an empty string if there is none. */
     public String current() throws IOException {
         String current = read().current;
         return current == null ? "" : current;
     }
 
-    /** The flags of a context, or null if there is no such context. */
+    /** Returns the flags of a context, or null if it does not exist. */
     public @Nullable Map<String, List<String>> get(String name) throws IOException {
         return read().all().get(name);
     }
 
-    /** All contexts by name. */
+    /** Returns all contexts by name. */
     public Map<String, Map<String, List<String>>> all() throws IOException {
         return read().all();
     }
 
-    /** Stores a context. The first one becomes the current one. */
+    /** Stores a context, and makes it current if there is no current context. */
     public void set(String name, Map<String, List<String>> flags) throws IOException {
         Content content = read();
         content.all().put(name, new LinkedHashMap<>(flags));
@@ -101,7 +102,7 @@ public final class Contexts {
         write(content);
     }
 
-    /** Makes a context the current one; answers whether there is such a context. */
+    /** Makes a context current. Returns false if it does not exist. */
     public boolean use(String name) throws IOException {
         Content content = read();
         if (!content.all().containsKey(name)) {
@@ -112,7 +113,7 @@ public final class Contexts {
         return true;
     }
 
-    /** Removes a context; answers whether there was one. */
+    /** Removes a context. Returns false if it does not exist. */
     public boolean remove(String name) throws IOException {
         Content content = read();
         if (content.all().remove(name) == null) {
@@ -147,7 +148,7 @@ public final class Contexts {
         } catch (CharacterCodingException e) {
             throw new IOException(file + " is no file of contexts: it is not UTF-8", e);
         } catch (JsonParseException e) {
-            // Gson adds a line with a link.
+            // Drop the line with a troubleshooting link that Gson appends.
             String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             throw new IOException(file + " is no file of contexts: " + why, e);
         }

@@ -1,4 +1,4 @@
-/** Stored contexts: named endpoints with the credentials that belong to them. */
+/** Stored contexts: named sets of endpoints and credentials. */
 @NullMarked
 package dev.quoin.ctl.context;
 

@@ -11,9 +11,8 @@ import dev.quoin.protocol.rpc.RangeResponse;
 import java.io.IOException;
 
 /**
- * Shows the objects that a kube-apiserver stores. It stores built-in types as an envelope around a Protobuf message, of
- * which type, name and namespace can be read without knowing the type, and custom types as JSON, which is shown as it
- * is.
+ * Decodes objects stored by kube-apiserver. A built-in type is a Protobuf message in an envelope, from which the type,
+ * name and namespace can be read without a schema. A custom resource is JSON, which is shown unchanged.
  */
 public final class Kubernetes {
     private static final ByteString MAGIC = ByteString.copyFromUtf8("k8s\0");
@@ -21,13 +20,13 @@ public final class Kubernetes {
 
     private Kubernetes() {}
 
-    /** Makes of an answer one that is to be printed. */
+    /** Converts the values in a response for display. */
     @FunctionalInterface
     public interface Decoder {
         RangeResponse decode(RangeResponse response);
     }
 
-    /** The decoder that {@code --decode} names. */
+    /** Returns the decoder for a value of {@code --decode}. */
     public static Decoder decoder(String name) {
         return switch (name) {
             case "" -> response -> response;
@@ -63,7 +62,8 @@ public final class Kubernetes {
     }
 
     /**
-     * An envelope: field 1 names the type (apiVersion 1, kind 2), field 2 is the object, whose field 1 is its metadata.
+     * Describes an envelope. Field 1 is the type (apiVersion = 1, kind = 2). Field 2 is the object, whose field 1 is
+     * its metadata.
      */
     private static String envelope(ByteString bytes) throws IOException {
         ByteString type = field(bytes, 1);
@@ -86,7 +86,7 @@ public final class Kubernetes {
         return field(message, number).toStringUtf8();
     }
 
-    /** A field with a length; empty where the message has none of that number. */
+    /** Returns a length-delimited field, or empty bytes if the message has no such field. */
     private static ByteString field(ByteString message, int number) throws IOException {
         if (message.startsWith(ByteString.copyFromUtf8("{"))) {
             return ByteString.EMPTY;

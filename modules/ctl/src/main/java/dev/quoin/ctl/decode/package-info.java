@@ -1,4 +1,4 @@
-/** Values shown as what they are. */
+/** Decoders that display stored values in readable form. */
 @NullMarked
 package dev.quoin.ctl.decode;
 

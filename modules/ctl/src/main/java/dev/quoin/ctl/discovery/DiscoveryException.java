@@ -1,6 +1,6 @@
 package dev.quoin.ctl.discovery;
 
-/** The end of a discovery that no further attempt can help. */
+/** Thrown if discovery fails permanently, so that a retry cannot succeed. */
 final class DiscoveryException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -15,12 +15,14 @@ import java.util.Arrays;
 import java.util.spi.ToolProvider;
 
 /**
- * What a starting node runs in its own process to enter itself in a registry, so that the node needs no client of its
- * own. Arguments: the flags that every command of {@code quoinctl} has, then the token, the member's id in hexadecimal
- * digits, and {@code name=url} of the member. Prints the cluster in the form of {@code --initial-cluster}.
+ * Registers a starting member with a discovery service. The server runs this tool in its own process, so that it needs
+ * no client code of its own.
+ *
+ * <p>The arguments are the global flags of {@code quoinctl}, the token, the hexadecimal member ID, and the member's
+ * {@code name=url}. The tool prints the cluster in the format of {@code --initial-cluster}.
  */
 public final class DiscoveryTool implements ToolProvider {
-    /** By which the node finds it. */
+    /** The name that the server uses to look up this tool. */
     private static final String NAME = "quoin-discovery";
 
     @Override
@@ -28,7 +30,7 @@ public final class DiscoveryTool implements ToolProvider {
         return NAME;
     }
 
-    /** Blocks until all members are there. Returns 0, or 1 after one line on {@code err} that says why not. */
+    /** Blocks until all members have registered. Returns 0, or prints an error line to {@code err} and returns 1. */
     @Override
     public int run(PrintWriter out, PrintWriter err, String... words) {
         try {

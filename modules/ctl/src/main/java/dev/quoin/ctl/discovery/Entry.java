@@ -5,8 +5,9 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A member's way into a cluster that begins: it looks whether there is room, enters itself, looks again, and waits for
- * the others. What fails on the way is tried again for ever, after pauses that double up to four minutes, as etcd does.
+ * Runs the discovery protocol for one member: checks that the cluster is not full, registers the member, checks again,
+ * and waits for the other members. As in etcd, failed calls are retried indefinitely, with exponential backoff of up to
+ * 256 seconds.
  */
 final class Entry {
     private static final System.Logger LOG = System.getLogger(Entry.class.getName());
@@ -18,8 +19,10 @@ final class Entry {
     private int failures;
 
     /**
-     * @param id the member's, in hexadecimal digits
-     * @param member {@code name=url}, once for each URL
+     * Creates the protocol state for a member.
+     *
+     * @param id the hexadecimal member ID
+     * @param member {@code name=url}, repeated for each peer URL
      */
     Entry(Registry registry, String id, String member) {
         this.registry = registry;
@@ -31,7 +34,7 @@ final class Entry {
         T run() throws RpcException, DiscoveryException;
     }
 
-    /** Returns all members in the form of {@code --initial-cluster}. */
+    /** Registers the member, waits for the others, and returns them all in the format of {@code --initial-cluster}. */
     String join() throws DiscoveryException, InterruptedException {
         persist("cluster status check", this::look);
         persist("register member itself", () -> {
@@ -45,7 +48,7 @@ final class Entry {
                 LOG.log(Level.INFO, "found all needed peers from discovery service: {0}", found.progress());
                 return found.cluster();
             }
-            // The watch ended: its start was compacted, or somebody may not watch there.
+            // The watch ended because its start revision was compacted or the user lacks permission.
             TimeUnit.SECONDS.sleep(1);
         }
     }

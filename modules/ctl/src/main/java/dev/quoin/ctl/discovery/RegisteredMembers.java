@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The members that entered themselves, the earliest first. Where more came than there is room, the first ones count.
- */
+/** The registered members in order of registration. If too many register, the earliest form the cluster. */
 final class RegisteredMembers {
     private static final System.Logger LOG = System.getLogger(RegisteredMembers.class.getName());
 
@@ -18,7 +16,11 @@ final class RegisteredMembers {
 
     private record Member(String key, String text, long created) {}
 
-    /** @param size how many members the cluster is to have */
+    /**
+     * Creates an empty list.
+     *
+     * @param size the expected cluster size
+     */
     RegisteredMembers(int size) {
         this.size = size;
     }
@@ -39,17 +41,17 @@ final class RegisteredMembers {
         return members.size() >= size;
     }
 
-    /** Whether others took every place. */
+    /** Returns true if the cluster is full and does not include the given member. */
     boolean isFullWithout(String key) {
         return isComplete() && members.stream().limit(size).noneMatch(member -> member.key.equals(key));
     }
 
-    /** How many are there, and how many there are to be. */
+    /** Returns the registered and expected member counts, for logging. */
     String progress() {
         return members.size() + " of " + size;
     }
 
-    /** In the form of {@code --initial-cluster}. */
+    /** Returns the members in the format of {@code --initial-cluster}. */
     String cluster() {
         return String.join(",", members.stream().limit(size).map(Member::text).toList());
     }

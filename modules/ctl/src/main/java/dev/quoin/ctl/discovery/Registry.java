@@ -20,7 +20,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * The keys of one token: {@code /_etcd/registry/TOKEN/_config/size} and, below {@code members/}, a key for each member.
+ * Accesses the keys of one discovery token: {@code /_etcd/registry/TOKEN/_config/size}, and one key per member under
+ * {@code members/}.
  */
 final class Registry {
     private static final System.Logger LOG = System.getLogger(Registry.class.getName());
@@ -44,7 +45,7 @@ final class Registry {
         return PREFIX + token + "/members";
     }
 
-    /** How many members the cluster is to have. */
+    /** Returns the expected cluster size. */
     int size() throws RpcException, DiscoveryException {
         String key = PREFIX + token + "/_config/size";
         RangeResponse answer = client.call(
@@ -62,7 +63,7 @@ final class Registry {
         return Integer.parseInt(value);
     }
 
-    /** Tells every member that is there, and returns the revision of the answer. */
+    /** Passes each registered member to the listener, and returns the revision of the read. */
     long list(Consumer<KeyValue> listener) throws RpcException {
         ByteString first = Bytes.of(members());
         RangeResponse answer = client.call(
@@ -74,7 +75,7 @@ final class Registry {
         return answer.getHeader().getRevision();
     }
 
-    /** The members' keys end where the last letter of their prefix is one higher. */
+    /** Returns the range end for the member keys: their prefix with its last byte incremented. */
     private ByteString end() {
         String prefix = members();
         return Bytes.of(prefix.substring(0, prefix.length() - 1) + (char) (prefix.charAt(prefix.length() - 1) + 1));
@@ -88,7 +89,7 @@ final class Registry {
         client.call(EtcdMethods.KV_PUT, request, PutResponse.class, Limit.in(patience));
     }
 
-    /** Tells members that come from a revision on until there are enough, or the watch ends. */
+    /** Adds members that register from the given revision on, until the cluster is complete or the watch ends. */
     void await(long revision, RegisteredMembers found) throws RpcException {
         WatchCreateRequest request = WatchCreateRequest.newBuilder()
                 .setKey(Bytes.of(members()))

@@ -1,4 +1,4 @@
-/** Members of a new cluster find each other in another cluster: etcd's v3 discovery, for the node that asks for it. */
+/** The client for etcd's v3 discovery, in which the members of a new cluster find each other through another one. */
 @NullMarked
 package dev.quoin.ctl.discovery;
 

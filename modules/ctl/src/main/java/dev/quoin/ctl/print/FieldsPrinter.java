@@ -12,7 +12,7 @@ import java.io.PrintStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a name and a value on each line. */
+/** Prints one field name and value per line. */
 final class FieldsPrinter extends Printer {
     private final boolean hex;
 

@@ -10,23 +10,23 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Messages in JSON as Go writes its message structs: fields in the order of their declaration, without those that have
- * no value, 64-bit numbers as numbers, enums as numbers, bytes in base64.
+ * Writes messages as Go marshals its generated structs to JSON: fields in declaration order, unset fields omitted,
+ * 64-bit integers and enums as numbers, and bytes in base64.
  */
 final class GoJson {
     private GoJson() {}
 
-    /** A whole message. */
+    /** Returns a writer for a message as a JSON object. */
     static Consumer<Json> message(Message message) {
         return json -> json.open().add(fields(message)).close();
     }
 
-    /** The fields of a message that have values. */
+    /** Returns a writer for the fields that are set in a message, without enclosing braces. */
     static Consumer<Json> fields(Message message) {
         return json -> message.getDescriptorForType().getFields().forEach(field -> field(json, field, message));
     }
 
-    /** Bytes in base64. */
+    /** Returns a writer for bytes as a base64 string. */
     static Consumer<Json> bytes(ByteString bytes) {
         return json -> json.plain('"' + Base64.getEncoder().encodeToString(bytes.toByteArray()) + '"');
     }

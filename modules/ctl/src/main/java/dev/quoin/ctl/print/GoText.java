@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** A message on one line, {@code field:value field:value}, as Go prints one. */
+/** Formats a message on one line as Go does: {@code field:value field:value}. */
 final class GoText {
     private GoText() {}
 

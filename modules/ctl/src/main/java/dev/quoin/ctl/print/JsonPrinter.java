@@ -8,9 +8,7 @@ import dev.quoin.protocol.rpc.*;
 import java.io.PrintStream;
 import java.util.List;
 
-/**
- * Prints JSON. Answers about leases and watches have the shape that etcd's client gives them, not that of the protocol.
- */
+/** Prints JSON. Lease and watch responses use the structure of etcd's Go client types, not of the protocol messages. */
 final class JsonPrinter extends Printer {
     private final boolean hex;
 

@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What a role may read and write, for people. */
+/** Prints a role's read and write permissions in human-readable form. */
 final class Permissions {
     private static final String ROOT = "root";
 
@@ -43,7 +43,7 @@ final class Permissions {
         return prefix ? range + " (prefix " + key + ")" : range;
     }
 
-    /** The first key after all that begin so; a zero byte if there is none. */
+    /** Returns the smallest key after all keys with the prefix, or a zero byte if there is none. */
     private static String prefixEnd(String prefix) {
         return Bytes.raw(prefixEnd(Bytes.of(prefix)));
     }

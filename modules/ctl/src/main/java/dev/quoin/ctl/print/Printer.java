@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints answers in one format. A format overrides what it prints in a way of its own; all else comes to
- * {@link #other}, which prints any message or refuses.
+ * Prints responses in one output format. Subclasses override the methods for responses that they format specially. The
+ * rest go to {@link #other}, which either prints a generic message or rejects it as unsupported.
  */
 public abstract class Printer {
     private final String format;
@@ -22,10 +22,10 @@ public abstract class Printer {
     }
 
     /**
-     * The printer of a format.
+     * Returns the printer for an output format.
      *
-     * @param hex whether bytes and ids are written in hexadecimal digits
-     * @throws ExitException if there is no such format
+     * @param hex whether to print bytes and IDs in hexadecimal
+     * @throws ExitException if the format is unknown
      */
     public static Printer of(String format, boolean hex, PrintStream out, PrintStream err) {
         return switch (format) {
@@ -38,12 +38,12 @@ public abstract class Printer {
         };
     }
 
-    /** Whether this is the format with this name. */
+    /** Returns true if this printer's format has the given name. */
     public boolean is(String name) {
         return format.equals(name);
     }
 
-    /** Prints an answer for which the format has no way of its own. */
+    /** Prints a response that has no specific formatting. By default, rejects it as unsupported. */
     void other(Message response) {
         throw unsupported();
     }
@@ -52,7 +52,11 @@ public abstract class Printer {
         return ExitException.of(ExitCode.BAD_FEATURE, format + " not supported as output format");
     }
 
-    /** @param valuesOnly whether keys are left out */
+    /**
+     * Prints a range response.
+     *
+     * @param valuesOnly whether to omit the keys
+     */
     public void get(RangeResponse response, boolean valuesOnly) {
         other(response);
     }
@@ -69,7 +73,7 @@ public abstract class Printer {
         other(response);
     }
 
-    /** @param event what a watch tells; its reason is why it ended */
+    /** Prints a watch response. If the watch was canceled, the response's cancel reason says why. */
     public void watch(WatchResponse event) {
         other(event);
     }
@@ -86,7 +90,11 @@ public abstract class Printer {
         other(response);
     }
 
-    /** @param keys whether the keys that hang on the lease were asked for */
+    /**
+     * Prints the TTL of a lease.
+     *
+     * @param keys whether the keys attached to the lease were requested
+     */
     public void timeToLive(LeaseTimeToLiveResponse response, boolean keys) {
         other(response);
     }
@@ -131,7 +139,11 @@ public abstract class Printer {
         other(response);
     }
 
-    /** @param action validate, enable or cancel */
+    /**
+     * Prints a downgrade response.
+     *
+     * @param action validate, enable or cancel
+     */
     public void downgrade(String action, DowngradeResponse response) {
         other(response);
     }
@@ -141,7 +153,9 @@ public abstract class Printer {
     }
 
     /**
-     * @param said what the simple format says about a change of users or roles; null where it prints the answer itself
+     * Prints the response to a change of users or roles.
+     *
+     * @param said the confirmation that the simple format prints, or null if there is none
      */
     public void auth(Message response, @Nullable String said) {
         other(response);
@@ -170,13 +184,13 @@ public abstract class Printer {
     /**
      * The health of one member.
      *
-     * @param endpoint where it was asked
-     * @param healthy whether it answered well
-     * @param took how long that took, as Go writes durations
-     * @param error what was wrong, or empty
+     * @param endpoint the endpoint that was checked
+     * @param healthy whether the check passed
+     * @param took the duration of the check, in Go's notation
+     * @param error the error message, or empty
      */
     public record Health(String endpoint, boolean healthy, String took, String error) {}
 
-    /** What one member answered. */
+    /** A response and the endpoint that returned it. */
     public record AtEndpoint<R extends Message>(String endpoint, R response) {}
 }

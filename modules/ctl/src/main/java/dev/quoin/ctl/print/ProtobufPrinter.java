@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 
-/** Prints the encoded message. Of the answers about one lease, etcdctl prints the header alone, and so does this. */
+/** Prints serialized messages. Like etcdctl, it prints only the header of a lease response. */
 final class ProtobufPrinter extends Printer {
 
     ProtobufPrinter(PrintStream out) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Prints what a person reads, and what scripts take apart line by line. */
+/** Prints the default format, which is human-readable and which scripts parse line by line. */
 final class SimplePrinter extends Printer {
     private final boolean hex;
     private final PrintStream err;
@@ -136,7 +136,7 @@ final class SimplePrinter extends Printer {
                 + id(response.getHeader().getClusterId()));
     }
 
-    /** Sixteen places, filled with blanks. */
+    /** Formats an ID in hexadecimal, left-padded with spaces to 16 characters. */
     private static String id(long id) {
         String digits = Long.toHexString(id);
         return " ".repeat(16 - digits.length()) + digits;

@@ -7,7 +7,7 @@ import dev.quoin.ctl.print.Printer.Health;
 import dev.quoin.protocol.rpc.*;
 import java.util.List;
 
-/** What stands in the tables of members and endpoints. The simple format prints the same rows, joined by commas. */
+/** Builds the rows of the member and endpoint tables. The simple format prints the same rows, comma-separated. */
 final class Tables {
     static final List<String> MEMBER_TITLES =
             List.of("ID", "STATUS", "NAME", "PEER ADDRS", "CLIENT ADDRS", "IS LEARNER");

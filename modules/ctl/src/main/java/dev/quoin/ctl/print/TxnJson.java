@@ -5,7 +5,7 @@ import dev.quoin.cli.print.Json;
 import dev.quoin.protocol.rpc.ResponseOp;
 import dev.quoin.protocol.rpc.TxnResponse;
 
-/** A transaction's answer in JSON: each operation's answer stands in an object of its own. */
+/** Writes a transaction response as JSON, wrapping each operation's response in its own object. */
 final class TxnJson {
     private TxnJson() {}
 

@@ -10,11 +10,11 @@ import dev.quoin.ctl.client.TlsConfig;
 import dev.quoin.ctl.text.Reason;
 import java.util.List;
 
-/** Makes of the flags what a client needs. */
+/** Builds the client configuration from the flags. */
 public final class ConfigReader {
     private ConfigReader() {}
 
-    /** Reads the flags that every command has. */
+    /** Returns the configuration that the global flags specify. */
     public static ClientConfig read(Flags flags) {
         List<String> endpoints = endpoints(flags);
         if (endpoints.stream().allMatch(String::isEmpty)) {
@@ -78,7 +78,7 @@ public final class ConfigReader {
         return who(flags.text("user"), flags.text("password"), flags.text("auth-jwt-token"), "Password: ");
     }
 
-    /** Who is meant by {@code name[:password]} and a password, which is asked for if it is missing. */
+    /** Builds credentials from a token or from {@code name[:password]}, and prompts for a missing password. */
     public static Credentials who(String user, String password, String token, String prompt) {
         if (!token.isEmpty()) {
             return new Credentials("", "", token);

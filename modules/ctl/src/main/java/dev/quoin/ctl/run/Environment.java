@@ -11,24 +11,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** The variables {@code ETCDCTL_…}, which stand for flags that the command line does not give. */
+/** Sets flags that are absent from the command line from {@code ETCDCTL_*} environment variables. */
 public final class Environment {
     private static final String PREFIX = "ETCDCTL_";
     private static final Set<String> OTHERS = Set.of("ETCDCTL_API", "ETCDCTL_WATCH_KEY", "ETCDCTL_WATCH_RANGE_END");
 
     private Environment() {}
 
-    /** The variable that stands for a flag. */
+    /** Returns the name of the environment variable for a flag. */
     static String variable(String flag) {
         return PREFIX + flag.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    /** The value of a variable as a byte string; empty where it is not set. */
+    /** Returns the value of a variable as a byte string, or an empty string if it is not set. */
     public static String value(String variable) {
         return Raw.ofText(System.getenv().getOrDefault(variable, ""));
     }
 
-    /** A script that was saved with the line ends of Windows leaves them in its variables. */
+    /** Strips trailing line endings, which a script saved with Windows line endings leaves in its variables. */
     static String withoutLineEnd(String value) {
         return value.replaceFirst("[\r\n]+$", "");
     }
@@ -60,7 +60,7 @@ public final class Environment {
         }
     }
 
-    /** Prints the flags as variables, without what is secret. */
+    /** Prints the flags as environment variables, masking {@code --password} and {@code --auth-jwt-token}. */
     static void show(Arguments arguments, PrintStream err) {
         for (Flag flag : arguments.command().flagsFromAbove()) {
             boolean secret = flag.name().equals("password") || flag.name().equals("auth-jwt-token");

@@ -2,11 +2,11 @@ package dev.quoin.ctl.run;
 
 import dev.quoin.cli.command.Flag;
 
-/** The flags that every command has. */
+/** The global flags, which apply to every command. */
 public final class Global {
     private Global() {}
 
-    /** All of them. */
+    /** Returns all global flags. */
     public static Flag[] flags() {
         return new Flag[] {
             Flag.strings("endpoints", "127.0.0.1:2379", "client endpoints of the members"),

@@ -1,6 +1,6 @@
 package dev.quoin.ctl.run;
 
-/** The titles under which the help lists the commands. */
+/** The titles of the command groups in the help. */
 public final class Groups {
     public static final String KEYS = "Key-value commands";
     public static final String CLUSTER = "Cluster maintenance commands";

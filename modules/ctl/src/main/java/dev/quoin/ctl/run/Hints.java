@@ -10,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Map;
 
-/** Says what to do next about an error. */
+/** Suggests how to resolve an error. */
 final class Hints {
     private static final int PROBE_MILLIS = 200;
     private static final Map<EtcdError, String> ADVICE = Map.ofEntries(

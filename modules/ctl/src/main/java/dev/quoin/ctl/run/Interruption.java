@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * SIGINT and SIGTERM for a command that gives something back in the end. One that comes while the command still looks
- * for the cluster is kept for it: it ends as it would have, had it been a little faster. Where no member answers, the
- * signal ends the process.
+ * Handles SIGINT and SIGTERM for a command that must release something before it exits. A signal that arrives while the
+ * command is still connecting is deferred, so the command exits as if the signal had arrived just after it connected.
+ * If no member responds in time, the signal terminates the process.
  */
 public final class Interruption {
     private final CompletableFuture<Integer> signal;
@@ -19,10 +19,10 @@ public final class Interruption {
     }
 
     /**
-     * Takes the signals over. Not before a password was asked for: there they have to end the process, which lets the
-     * terminal show again what is typed.
+     * Installs the signal handlers. Call this only after any password prompt: during the prompt, a signal must
+     * terminate the process normally so that terminal echo is restored.
      *
-     * @param patience how long a signal is kept for a command that has not reached the cluster
+     * @param patience how long to defer a signal while the command has not reached the cluster
      */
     public static Interruption begin(Duration patience) {
         Interruption interruption = new Interruption(Signals.take());
@@ -38,10 +38,13 @@ public final class Interruption {
         }
     }
 
-    /** The cluster has answered: from now on the command ends by itself once the future is done. */
+    /**
+     * Returns the signal future. Call this after the cluster has responded. From then on, the command itself must exit
+     * when the future completes.
+     */
     public CompletableFuture<Integer> takeOver() {
         if (!decided.compareAndSet(false, true)) {
-            // The process is about to end.
+            // The process is about to exit, so block until it does.
             new CompletableFuture<Void>().join();
         }
         return signal;

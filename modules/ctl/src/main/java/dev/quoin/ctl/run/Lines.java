@@ -14,13 +14,13 @@ import org.jline.reader.UserInterruptException;
 import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** Lines that are typed, as byte strings: with editing and history at a terminal, plainly from a pipe. */
+/** Reads input lines as byte strings, with line editing and history if the input is a terminal. */
 public abstract class Lines {
 
-    /** The next line without its end; null where there is none, or where it has no end. */
+    /** Returns the next line without its terminator, or null at the end of input. An unterminated line is dropped. */
     public abstract @Nullable String next() throws IOException;
 
-    /** Lines from standard input. */
+    /** Returns a reader for standard input. */
     public static Lines open() throws IOException {
         java.io.Console console = System.console();
         return console != null && console.isTerminal() ? new Edited() : new Piped();
@@ -46,7 +46,7 @@ public abstract class Lines {
     private static final class Edited extends Lines {
         private final LineReader reader;
 
-        /** What was typed before this ran. It would be lost when the terminal changes its mode. */
+        /** Lines typed before the reader started, which would be lost when the terminal changes mode. */
         private final Deque<String> early = new ArrayDeque<>();
 
         Edited() throws IOException {

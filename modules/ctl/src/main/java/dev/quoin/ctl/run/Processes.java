@@ -6,21 +6,19 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Commands that are run on behalf of a command. They share its output. */
+/** Runs subprocesses, which inherit standard output and standard error. */
 public final class Processes {
     private Processes() {}
 
     /**
-     * How a command ended.
+     * The result of a subprocess.
      *
-     * @param code its exit code; -1 if it could not be started
-     * @param failure what was wrong, in Go's words; empty if all went well
+     * @param code the exit code, or -1 if the subprocess could not be started
+     * @param failure the error in Go's wording, or empty on success
      */
     public record Ended(int code, String failure) {}
 
-    /**
-     * Runs a command to its end, with more variables. Its standard input is empty, as that of etcdctl's commands is.
-     */
+    /** Runs a subprocess with extra environment variables and waits for it. As in etcdctl, its input is empty. */
     public static Ended run(List<String> command, Map<String, String> variables) {
         System.out.flush();
         ProcessBuilder builder =

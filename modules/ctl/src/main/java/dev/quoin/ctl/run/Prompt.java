@@ -5,12 +5,13 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Asks a person. */
+/** Prompts the user for input. */
 public final class Prompt {
     private Prompt() {}
 
     /**
-     * Asks for a password: without showing it at a terminal, and as a line of standard input elsewhere. A byte string.
+     * Prompts for a password and returns it as a byte string. Reads from the terminal without echo or, if there is no
+     * terminal, reads a line from standard input.
      */
     public static String password(String prompt) {
         Console console = System.console();
@@ -26,15 +27,15 @@ public final class Prompt {
                 line.append((char) each);
             }
         } catch (IOException e) {
-            // What was read so far is all that there is.
+            // Use the input that was read so far.
         }
         System.out.println();
         return line.toString();
     }
 
     /**
-     * The first word of a line, as a byte string. Reads no further than it must: at a terminal, and from a pipe that
-     * stays open, nothing may follow.
+     * Returns the first word of a line as a byte string. Stops reading right after the word, because further reads
+     * could block on a terminal or an open pipe.
      */
     public static String word(InputStream input) throws IOException {
         StringBuilder word = new StringBuilder();

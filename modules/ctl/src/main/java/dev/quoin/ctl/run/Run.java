@@ -14,13 +14,13 @@ import java.io.PrintStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a command: what it was told, the cluster it speaks to, and where it prints. */
+/** The context of one command invocation: its arguments, cluster connection and output streams. */
 public final class Run {
     private final Arguments arguments;
     private final Limit limit;
     private @Nullable ClientConfig config;
 
-    /** Takes what the environment and a stored context say where the command line says nothing. */
+    /** Creates the context. Flags that are not on the command line come from the environment or a stored context. */
     public Run(Arguments arguments) {
         this.arguments = arguments;
         Environment.apply(arguments);
@@ -31,13 +31,13 @@ public final class Run {
         this.limit = Limit.in(flags().duration("command-timeout"));
     }
 
-    /** Work that calls a cluster. */
+    /** An operation that calls a cluster. */
     @FunctionalInterface
     public interface Work {
         void run(Client client) throws RpcException;
     }
 
-    /** Opens a client, does the work, and ends with this exit code where a call fails. */
+    /** Opens a client and runs the operation. If a call fails, the command exits with the given code. */
     public void with(int failureCode, Work work) {
         try (Client client = open()) {
             work.run(client);
@@ -46,12 +46,12 @@ public final class Run {
         }
     }
 
-    /** Opens a client for the endpoints of the flags. */
+    /** Opens a client for the endpoints in the flags. */
     public Client open() {
         return open(config());
     }
 
-    /** Opens a client, or ends the run as etcdctl does where that is not possible. */
+    /** Opens a client. On failure, the command exits with the same code as etcdctl. */
     public Client open(ClientConfig config) {
         try {
             return Client.open(config);
@@ -62,18 +62,18 @@ public final class Run {
         }
     }
 
-    /** The end of the run because of a failed call. */
+    /** Returns the exception that ends the command after a failed call. */
     public ExitException failure(int code, String before, RpcException failure) {
         String text = before.isEmpty() ? failure.text() : before + " (" + failure.text() + ")";
         return ExitException.of(code, isEtcdctl() ? text : text + Hints.after(failure, config()));
     }
 
-    /** Whether it was called by the name of etcd's tool, and so must say nothing that etcd's does not. */
+    /** Returns true if the tool was invoked as etcdctl, in which case it must not add output of its own. */
     public boolean isEtcdctl() {
         return arguments.program().equals("etcdctl");
     }
 
-    /** How to reach the cluster. The first call may ask for a password. */
+    /** Returns the client configuration. The first call may prompt for a password. */
     public synchronized ClientConfig config() {
         ClientConfig known = config;
         if (known == null) {
@@ -83,7 +83,7 @@ public final class Run {
         return known;
     }
 
-    /** Endpoints of the flags, as they were given. */
+    /** Returns the values of {@code --endpoints}, unmodified. */
     public List<String> endpoints() {
         return flags().texts("endpoints");
     }
@@ -96,12 +96,12 @@ public final class Run {
         return arguments;
     }
 
-    /** When the calls of this run must be done. */
+    /** Returns the deadline that the calls of this invocation share. */
     public Limit limit() {
         return limit;
     }
 
-    /** A limit that begins now. */
+    /** Returns a new deadline of {@code --command-timeout} from now. */
     public Limit freshLimit() {
         return Limit.in(flags().duration("command-timeout"));
     }
@@ -114,7 +114,7 @@ public final class Run {
         return System.err;
     }
 
-    /** The printer of the format that was asked for. */
+    /** Returns the printer for the requested output format. */
     public Printer printer() {
         return Printer.of(flags().text("write-out"), flags().on("hex"), out(), err());
     }

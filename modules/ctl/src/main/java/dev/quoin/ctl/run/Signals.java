@@ -3,11 +3,11 @@ package dev.quoin.ctl.run;
 import java.util.concurrent.CompletableFuture;
 import sun.misc.Signal;
 
-/** SIGINT and SIGTERM for commands that have something to give back before they end. */
+/** Handles SIGINT and SIGTERM for commands that must clean up before they exit. */
 public final class Signals {
     private Signals() {}
 
-    /** Takes both signals over. The future is done when the first has come; a second one ends the process at once. */
+    /** Installs handlers for both signals. The first signal completes the future, and a second one halts the JVM. */
     public static CompletableFuture<Integer> take() {
         CompletableFuture<Integer> received = new CompletableFuture<>();
         for (String name : new String[] {"INT", "TERM"}) {

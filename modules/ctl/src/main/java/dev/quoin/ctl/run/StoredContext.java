@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Flags from a stored context: the one that is named, or else the current one. Called as etcdctl, only a named one
- * counts.
+ * Applies flags from the stored context that {@code --context} names. Without that flag, the current context applies,
+ * unless endpoints were given or the tool was invoked as etcdctl.
  */
 final class StoredContext {
     private StoredContext() {}

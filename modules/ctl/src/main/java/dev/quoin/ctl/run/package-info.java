@@ -1,4 +1,4 @@
-/** One run of a command: its flags, its cluster, its output. */
+/** The context of a command invocation: flags, cluster connection, input and output. */
 @NullMarked
 package dev.quoin.ctl.run;
 

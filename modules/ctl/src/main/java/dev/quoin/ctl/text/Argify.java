@@ -7,15 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes a typed line apart into words. Quotes of both kinds keep blanks in a word, and double quotes may hold escapes.
- */
+/** Splits an input line into words. Single and double quotes preserve spaces, and double quotes allow escapes. */
 public final class Argify {
     private static final Pattern WORD = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|'[^']*'|[^'\"\\s]\\S*[^'\"\\s]?");
 
     private Argify() {}
 
-    /** The words, or null if a quoted one is malformed. */
+    /** Returns the words, or null if a quoted word is malformed. */
     public static @Nullable List<String> words(String line) {
         List<String> words = new ArrayList<>();
         Matcher word = WORD.matcher(line);

@@ -4,21 +4,21 @@ import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** Keys and values of messages as the byte strings of {@link dev.quoin.cli.text.Raw}, and the other way round. */
+/** Converts keys and values to and from the byte strings of {@link dev.quoin.cli.text.Raw}. */
 public final class Bytes {
     private Bytes() {}
 
-    /** The byte string of these bytes. */
+    /** Converts bytes to a byte string. */
     public static String raw(ByteString bytes) {
         return bytes.toString(StandardCharsets.ISO_8859_1);
     }
 
-    /** The bytes of a byte string. */
+    /** Converts a byte string to bytes. */
     public static ByteString of(String raw) {
         return ByteString.copyFrom(raw, StandardCharsets.ISO_8859_1);
     }
 
-    /** Each byte as a backslash, an x and two hexadecimal digits, as {@code --hex} prints keys and values. */
+    /** Formats each byte as {@code \xNN}, as {@code --hex} prints keys and values. */
     public static String hex(ByteString bytes) {
         StringBuilder hex = new StringBuilder(bytes.size() * 4);
         for (byte each : bytes) {

@@ -15,15 +15,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why something failed, in a few words. Many exceptions of Java carry no message, or one that is only the name of a
- * file or a host; what they mean is their type, or what caused them.
+ * Derives short error descriptions from exceptions. Many Java exceptions have no message, or only a file or host name,
+ * so the description may come from the exception's type or cause.
  */
 public final class Reason {
     private static final int MOST_CAUSES = 10;
 
     private Reason() {}
 
-    /** The words of the first exception in the chain of causes that says something. */
+    /** Returns the description of the first informative exception in the cause chain. */
     public static String of(Throwable failure) {
         Throwable each = failure;
         for (int i = 0; i < MOST_CAUSES && each != null; i++) {
@@ -36,14 +36,14 @@ public final class Reason {
         return failure.getClass().getSimpleName();
     }
 
-    /** The same behind the name of the file that it is about, where the exception tells that apart. */
+    /** Returns the description, prefixed with the file name if the exception provides one separately. */
     public static String withFile(Throwable failure) {
         return failure instanceof FileSystemException about && about.getFile() != null
                 ? about.getFile() + ": " + of(failure)
                 : of(failure);
     }
 
-    /** The same as Go writes what the operating system says, which begins with a small letter there. */
+    /** Returns the description with a lowercase first letter, as Go formats operating system errors. */
     public static String ofSystem(Throwable failure) {
         return small(of(failure));
     }
@@ -65,7 +65,7 @@ public final class Reason {
         };
     }
 
-    /** Nothing where the message is only the name and the message of the cause. */
+    /** Returns the message, or null if it is blank or only repeats the cause. */
     private static @Nullable String message(Throwable failure) {
         String message = failure.getMessage();
         Throwable cause = failure.getCause();

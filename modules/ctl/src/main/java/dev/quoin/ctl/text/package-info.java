@@ -1,4 +1,4 @@
-/** Typed lines, the bytes of keys and values, and what exceptions mean. */
+/** Text utilities: splitting input lines, converting keys and values, and describing exceptions. */
 @NullMarked
 package dev.quoin.ctl.text;
 

@@ -17,7 +17,7 @@ class EndpointTest {
         "[::1]:2, [::1]:2, OPTIONAL",
         "http:1, http:1, OPTIONAL"
     })
-    void aSchemeIsTheSameInCapitalLetters(String text, String address, Security security) {
+    void schemeIsCaseInsensitive(String text, String address, Security security) {
         Endpoint endpoint = Endpoint.of(text);
         assertThat(endpoint.address()).isEqualTo(address);
         assertThat(endpoint.security()).isEqualTo(security);
@@ -26,7 +26,7 @@ class EndpointTest {
     }
 
     @Test
-    void socketsKeepTheLettersOfTheirPath() {
+    void preservesCaseOfSocketPath() {
         Endpoint endpoint = Endpoint.of("UNIXS:///Run/Quoin");
         assertThat(endpoint.socket()).isTrue();
         assertThat(endpoint.address()).isEqualTo("/Run/Quoin");

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 class WatchesTest {
     private static final int REVISION = 7;
 
-    /** The question waits until the stream is open. */
+    /** The progress request is deferred until the stream is open. */
     @Test
-    void progressMayBeAskedForBeforeThereIsAStream() throws Exception {
+    void allowsProgressRequestBeforeStreamOpens() throws Exception {
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                 .addService(ServerServiceDefinition.builder("etcdserverpb.Watch")
                         .addMethod(
@@ -61,7 +61,7 @@ class WatchesTest {
         return new ClientConfig(List.of(endpoint), second, second, second, 0, 0, clear, Credentials.NONE);
     }
 
-    /** A member where nothing happens. */
+    /** A fake watch server that never has events. */
     private record Answers(StreamObserver<Message> client) implements StreamObserver<Message> {
         @Override
         public void onNext(Message request) {

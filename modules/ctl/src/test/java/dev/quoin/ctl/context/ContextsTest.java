@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The file of contexts: whole, damaged, and open to others. */
+/** Tests the contexts file, including corrupt content and unsafe permissions. */
 class ContextsTest {
     private static final Map<String, List<String>> PROD =
             Map.of("endpoints", List.of("10.0.0.1:2379"), "password", List.of("secret"));
@@ -33,7 +33,7 @@ class ContextsTest {
     }
 
     @Test
-    void theFirstContextIsTheCurrentOneUntilItIsRemoved() throws IOException {
+    void tracksCurrentContextAcrossSetUseAndRemove() throws IOException {
         assertThat(contexts.current()).isEmpty();
         contexts.set("prod", PROD);
         contexts.set("test", Map.of());
@@ -49,7 +49,7 @@ class ContextsTest {
     }
 
     @Test
-    void onlyTheOwnerMayReadIt() throws IOException {
+    void requiresOwnerOnlyPermissions() throws IOException {
         contexts.set("prod", PROD);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
@@ -57,7 +57,7 @@ class ContextsTest {
         assertThatThrownBy(contexts::current).isInstanceOf(IOException.class).hasMessageContaining("chmod 600 " + file);
     }
 
-    /** Each is refused with the file's name, and the file stays as it is. */
+    /** The error starts with the file name, and the file is not modified. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -73,7 +73,7 @@ class ContextsTest {
                 "{\"version\": 1, \"contexts\": {\"a\": {\"endpoints\": null}}}",
                 "{\"version\": 1, \"contexts\": {\"a\": {\"endpoints\": [null]}}}"
             })
-    void aDamagedFileIsNamedAndLeftAlone(String content) throws IOException {
+    void rejectsCorruptFileWithoutModifyingIt(String content) throws IOException {
         Files.createDirectories(file.getParent());
         Files.writeString(file, content);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));

@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** One answer in each format; that all are etcdctl's is compared with etcdctl. */
+/** Tests one response in each output format. Other tests compare the formats with etcdctl's output. */
 class PrinterTest {
     private static final ResponseHeader HEADER = ResponseHeader.newBuilder()
             .setClusterId(-1)
@@ -50,14 +50,14 @@ class PrinterTest {
     }
 
     @Test
-    void keysAndValuesComeAsTheBytesThatTheyAre() {
+    void simpleFormatPrintsRawBytes() {
         assertThat(get("simple", false)).isEqualTo(Raw.ofText("k<ü") + "\nv\u00ff\n\n");
         assertThat(get("simple", true)).isEqualTo("\\x6b\\x3c\\xc3\\xbc\n\\x76\\xff\\x0a\n");
         assertThat(printed("simple", false, printer -> printer.get(ONE, true))).isEqualTo("v\u00ff\n\n");
     }
 
     @Test
-    void jsonHasNumbersAsNumbersAndBytesInBase64() {
+    void jsonFormatPrintsUnquotedNumbersAndBase64Bytes() {
         assertThat(get("json", false))
                 .isEqualTo("{\"header\":{\"cluster_id\":18446744073709551615,\"member_id\":10,\"revision\":7,"
                         + "\"raft_term\":2},\"kvs\":[{\"key\":\"azzDvA==\",\"create_revision\":6,\"mod_revision\":7,"
@@ -65,7 +65,7 @@ class PrinterTest {
     }
 
     @Test
-    void fieldsAreQuotedLineByLine() {
+    void fieldsFormatPrintsOneQuotedFieldPerLine() {
         assertThat(get("fields", false))
                 .startsWith("\"ClusterID\" : 18446744073709551615\n\"MemberID\" : 10\n\"Revision\" : 7\n")
                 .contains(
@@ -76,12 +76,12 @@ class PrinterTest {
     }
 
     @Test
-    void protobufIsTheAnswerItself() {
+    void protobufFormatPrintsSerializedResponse() {
         assertThat(get("protobuf", false)).isEqualTo(Bytes.raw(ONE.toByteString()));
     }
 
     @Test
-    void aFormatThatAnAnswerHasNotIsRefused() {
+    void rejectsUnsupportedFormat() {
         assertThatThrownBy(() -> get("table", false))
                 .isInstanceOfSatisfying(
                         ExitException.class, e -> assertThat(e.code()).isEqualTo(ExitCode.BAD_FEATURE))
@@ -90,7 +90,7 @@ class PrinterTest {
     }
 
     @Test
-    void leasesAreNamedInSixteenDigits() {
+    void printsLeaseIdsAs16HexDigits() {
         LeaseGrantResponse lease =
                 LeaseGrantResponse.newBuilder().setID(0xab).setTTL(30).build();
         assertThat(printed("simple", false, printer -> printer.grant(lease)))

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class EnvironmentTest {
     @Test
-    void lineEndsAreNoPartOfAValue() {
+    void stripsTrailingLineEndings() {
         assertThat(Environment.withoutLineEnd("true\r")).isEqualTo("true");
         assertThat(Environment.withoutLineEnd("/etc/ca.pem\r\n")).isEqualTo("/etc/ca.pem");
         assertThat(Environment.withoutLineEnd("a\rb ")).isEqualTo("a\rb ");

@@ -12,16 +12,16 @@ class PromptTest {
         return new String(input.readAllBytes(), ISO_8859_1);
     }
 
-    /** Whoever types a line at a terminal does not end the input, so what follows must not be waited for. */
+    /** A terminal sends no EOF after a line, so reading beyond the word would block. */
     @Test
-    void aWordIsReadNoFurtherThanToItsEnd() throws IOException {
+    void stopsReadingAtEndOfWord() throws IOException {
         ByteArrayInputStream input = new ByteArrayInputStream("secret\nmore".getBytes(ISO_8859_1));
         assertThat(Prompt.word(input)).isEqualTo("secret");
         assertThat(rest(input)).isEqualTo("more");
     }
 
     @Test
-    void blanksAndLineEndsAreNoPartOfIt() throws IOException {
+    void excludesWhitespaceFromWord() throws IOException {
         for (String line : new String[] {"secret", "  secret\n", "secret\r\n", "secret word\n", "\tsecret\t\n"}) {
             assertThat(Prompt.word(new ByteArrayInputStream(line.getBytes(ISO_8859_1))))
                     .isEqualTo("secret");

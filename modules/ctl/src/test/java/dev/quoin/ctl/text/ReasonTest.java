@@ -12,7 +12,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import org.junit.jupiter.api.Test;
 
-/** No message of the tools ends in "null", or names a file in the place of what is wrong with it. */
+/** Tests that error messages never end in "null" or give only a file name instead of the problem. */
 class ReasonTest {
     private static Throwable because(Throwable failure, Throwable cause) {
         failure.initCause(cause);
@@ -20,7 +20,7 @@ class ReasonTest {
     }
 
     @Test
-    void whatSaysNothingIsToldByItsCauseOrItsKind() {
+    void fallsBackToCauseOrTypeIfMessageIsMissing() {
         assertThat(Reason.of(because(new ConnectException(), new ClosedChannelException())))
                 .isEqualTo("the connection was closed");
         assertThat(Reason.of(new ConnectException("Connection refused"))).isEqualTo("connection refused");
@@ -33,7 +33,7 @@ class ReasonTest {
     }
 
     @Test
-    void aFileIsNamedOnce() {
+    void includesFileNameOnlyOnce() {
         assertThat(Reason.of(new AccessDeniedException("f"))).isEqualTo("permission denied");
         assertThat(Reason.withFile(new NoSuchFileException("f"))).isEqualTo("f: no such file or directory");
         assertThat(Reason.withFile(new FileSystemException("f", null, "Read-only file system")))

@@ -4,7 +4,7 @@ import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Help;
 import dev.quoin.ctl.run.Groups;
 
-/** {@code version}, {@code options} and {@code help}. */
+/** The {@code version}, {@code options} and {@code help} commands. */
 public final class AboutCommands {
     private static final String VERSION = System.getProperty("quoin.ctl.etcd", "3.7.1");
 

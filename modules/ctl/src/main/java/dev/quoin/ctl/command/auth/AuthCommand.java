@@ -10,7 +10,7 @@ import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.*;
 
-/** {@code auth} and what stands below it. */
+/** The {@code auth} command and its subcommands. */
 public final class AuthCommand {
     private static final String ROOT = "root";
 
@@ -49,7 +49,7 @@ public final class AuthCommand {
                 EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.class, run.limit());
     }
 
-    /** The user root exists and lacks its role: both the role and the grant are made. */
+    /** Creates the root role and grants it to the existing root user. */
     private static void makeRoot(Run run, Client client) throws RpcException {
         AuthRoleAddRequest role = AuthRoleAddRequest.newBuilder().setName(ROOT).build();
         client.call(EtcdMethods.AUTH_ROLE_ADD, role, AuthRoleAddResponse.class, run.limit());

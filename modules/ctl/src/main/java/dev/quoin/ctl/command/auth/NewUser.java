@@ -6,9 +6,9 @@ import dev.quoin.ctl.run.Run;
 import dev.quoin.ctl.text.Reason;
 import java.io.IOException;
 
-/** The name and the password of a user that is to be added. Byte strings. */
+/** The name and password of a user to add, as byte strings. */
 record NewUser(String name, String password) {
-    /** Reads {@code name[:password]}, and asks for a password that is not given. */
+    /** Parses {@code name[:password]}, and prompts for the password if none is given. */
     static NewUser of(Run run, boolean noPassword) {
         String word = run.arguments().word(0);
         String fromFlag = run.flags().text("new-user-password");
@@ -26,7 +26,7 @@ record NewUser(String name, String password) {
         return new NewUser(word.substring(0, colon), word.substring(colon + 1));
     }
 
-    /** Asks twice for a new password, or reads it from standard input. */
+    /** Prompts twice for a new password, or reads it from standard input in non-interactive mode. */
     static String password(Run run, String user) {
         if (!run.flags().on("interactive")) {
             return typedWord();

@@ -7,11 +7,15 @@ import dev.quoin.ctl.command.kv.KeyRange;
 import dev.quoin.ctl.command.kv.Keys;
 import dev.quoin.ctl.text.Bytes;
 
-/** The keys that a permission is about. */
+/** Parses the key range of a permission. */
 final class PermittedKeys {
     private PermittedKeys() {}
 
-    /** @param first which argument is the key */
+    /**
+     * Returns the key range that the arguments and flags specify.
+     *
+     * @param first the index of the key argument
+     */
     static KeyRange of(Arguments arguments, int first) {
         boolean prefix = arguments.flags().on("prefix");
         boolean fromKey = arguments.flags().on("from-key");

@@ -14,7 +14,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.*;
 import java.util.Locale;
 
-/** {@code role} and what stands below it. */
+/** The {@code role} command and its subcommands. */
 public final class RoleCommand {
     private static final Flag PREFIX = Flag.bool("prefix", "all keys that begin with the key");
     private static final Flag FROM_KEY = Flag.bool("from-key", "all keys from the key on, in the order of their bytes");

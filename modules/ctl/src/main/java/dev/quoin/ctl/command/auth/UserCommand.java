@@ -10,7 +10,7 @@ import dev.quoin.protocol.auth.UserAddOptions;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.*;
 
-/** {@code user} and what stands below it. */
+/** The {@code user} command and its subcommands. */
 public final class UserCommand {
     private UserCommand() {}
 

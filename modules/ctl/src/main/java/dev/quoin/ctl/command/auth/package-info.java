@@ -1,4 +1,4 @@
-/** Commands about users, roles and authentication. */
+/** Commands that manage users, roles and authentication. */
 @NullMarked
 package dev.quoin.ctl.command.auth;
 

@@ -8,15 +8,15 @@ import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
 import java.util.Map;
 
-/** {@code check} and what stands below it. */
+/** The {@code check} command and its subcommands. */
 public final class CheckCommand {
 
     /**
-     * How much load a check makes.
+     * The workload of a check.
      *
-     * @param perSecond writes in a second, for perf
-     * @param clients how many clients make it
-     * @param keys how many keys are written, for datascale
+     * @param perSecond the writes per second, for {@code check perf}
+     * @param clients the number of concurrent clients
+     * @param keys the number of keys to write, for {@code check datascale}
      */
     record Load(int perSecond, int clients, int keys) {}
 

@@ -12,16 +12,16 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.*;
 import java.time.Duration;
 
-/** Makes sure that a check touches no keys but its own, and removes them afterwards. */
+/** Ensures that a check touches only its own keys, and deletes them afterwards. */
 final class Cleanup {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private Cleanup() {}
 
     /**
-     * Ends the run if there are keys that begin as those of the check will.
+     * Fails the command if keys already exist under the check's prefix.
      *
-     * @param quote what stands around the advice
+     * @param quote the quotation mark to put around the command that the error message suggests
      */
     static void expectNothing(Run run, Client client, String quote) throws RpcException {
         String prefix = run.flags().text("prefix");
@@ -41,7 +41,7 @@ final class Cleanup {
         }
     }
 
-    /** Removes the keys, and what the flags say beyond that. */
+    /** Deletes the check's keys, then compacts and defragments if the flags request it. */
     static void after(Run run, Client client) throws RpcException {
         KeyRange range = KeyRange.prefix(run.flags().text("prefix"));
         DeleteRangeRequest delete = DeleteRangeRequest.newBuilder()

@@ -8,7 +8,7 @@ import dev.quoin.ctl.run.Run;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** {@code check datascale}: how much memory of a member many keys take. */
+/** Implements {@code check datascale}, which measures a member's memory use for a large number of keys. */
 final class DatascaleCheck {
     private static final int PAIR = 1024;
     private static final double MEGABYTE = 1024 * 1024;

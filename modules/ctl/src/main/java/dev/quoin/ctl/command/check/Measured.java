@@ -3,7 +3,7 @@ package dev.quoin.ctl.command.check;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How long writes took, and which of them failed. Any thread may add. */
+/** Collects write latencies and errors. Any thread may add a result. */
 final class Measured {
     private static final double NANOS = 1e9;
 

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** {@code check perf}: a steady load for a minute, and whether the cluster keeps up with it. */
+/** Implements {@code check perf}, which writes at a fixed rate for a minute and checks throughput and latency. */
 final class PerfCheck {
     private static final long SECONDS = Long.getLong("quoin.ctl.perf.seconds", 60);
     private static final double SLOWEST = 0.5;
@@ -34,7 +34,7 @@ final class PerfCheck {
         }
     }
 
-    /** Gives out turns at a steady rate until the time is over. */
+    /** A rate limiter that admits writes at a fixed rate until all writes of the run are issued. */
     private static final class Turns {
         private final long began = System.nanoTime();
         private final int perSecond;

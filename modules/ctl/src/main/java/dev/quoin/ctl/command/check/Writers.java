@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Clients that write keys, each over a connection of its own, and measure how long each write takes. */
+/** A set of clients, each with its own connection, that write keys and measure the latency of each write. */
 final class Writers implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -41,7 +41,7 @@ final class Writers implements AutoCloseable {
         return clients.getFirst();
     }
 
-    /** Lets every client write as long as there is a turn for it. */
+    /** Writes from all clients concurrently until {@code turn} returns false. */
     Measured write(BooleanSupplier turn) throws InterruptedException {
         each(this::connect);
         measured.begin();
@@ -59,14 +59,14 @@ final class Writers implements AutoCloseable {
         }
     }
 
-    /** Connections, and the code that uses them for the first time, are none of the cluster's slowness. */
+    /** Warms up a client, so that connection setup and first-call overhead do not count as cluster latency. */
     private void connect(Client client) {
         RangeRequest get =
                 RangeRequest.newBuilder().setKey(prefix).setCountOnly(true).build();
         try {
             client.call(EtcdMethods.KV_RANGE, get, RangeResponse.class, Limit.in(PATIENCE));
         } catch (RpcException e) {
-            // The writes will say so.
+            // The writes will report the failure.
         }
     }
 

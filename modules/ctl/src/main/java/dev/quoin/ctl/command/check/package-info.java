@@ -1,4 +1,4 @@
-/** The commands check perf and check datascale. */
+/** The {@code check perf} and {@code check datascale} commands. */
 @NullMarked
 package dev.quoin.ctl.command.check;
 

@@ -10,7 +10,7 @@ import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.AlarmRequest.AlarmAction;
 import dev.quoin.protocol.rpc.AlarmResponse;
 
-/** {@code alarm} and what stands below it. */
+/** The {@code alarm} command and its subcommands. */
 public final class AlarmCommand {
     private AlarmCommand() {}
 

@@ -13,7 +13,7 @@ import dev.quoin.protocol.rpc.DefragmentRequest;
 import dev.quoin.protocol.rpc.DefragmentResponse;
 import java.time.Duration;
 
-/** {@code defrag}: gives back the space that a member's storage no longer needs. */
+/** The {@code defrag} command, which releases unused space in a member's storage. */
 public final class DefragCommand {
     private DefragCommand() {}
 

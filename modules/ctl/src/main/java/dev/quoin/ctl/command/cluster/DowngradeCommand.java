@@ -12,7 +12,7 @@ import dev.quoin.protocol.rpc.DowngradeRequest;
 import dev.quoin.protocol.rpc.DowngradeRequest.DowngradeAction;
 import dev.quoin.protocol.rpc.DowngradeResponse;
 
-/** {@code downgrade} and what stands below it. */
+/** The {@code downgrade} command and its subcommands. */
 public final class DowngradeCommand {
     private DowngradeCommand() {}
 

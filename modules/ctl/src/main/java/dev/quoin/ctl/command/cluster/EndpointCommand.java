@@ -15,7 +15,7 @@ import dev.quoin.protocol.rpc.*;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code endpoint} and what stands below it. */
+/** The {@code endpoint} command and its subcommands. */
 public final class EndpointCommand {
     static final Flag CLUSTER = Flag.bool("cluster", "ask every member of the cluster, not only the endpoints given");
 

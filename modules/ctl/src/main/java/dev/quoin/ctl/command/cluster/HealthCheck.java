@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Asks all endpoints at once whether they serve: a linearizable get must come back, and no alarm may be raised. */
+/** Checks all endpoints concurrently. An endpoint is healthy if a linearizable get succeeds and no alarm is active. */
 final class HealthCheck {
     private HealthCheck() {}
 
@@ -59,7 +59,7 @@ final class HealthCheck {
         try {
             client.call(EtcdMethods.KV_RANGE, get, RangeResponse.class, limit);
         } catch (RpcException e) {
-            // A member that refuses this user has asked the cluster first, and so is well.
+            // The permission check follows the quorum read, so a member that denies permission is healthy.
             error = e.is(EtcdError.PERMISSION_DENIED) ? "" : e.text();
         }
         String took = GoDuration.format(Duration.ofNanos(System.nanoTime() - start));

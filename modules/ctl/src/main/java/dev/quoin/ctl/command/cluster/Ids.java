@@ -4,11 +4,11 @@ import dev.quoin.cli.command.Arguments;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.text.GoNumber;
 
-/** Ids of members, as they are typed. */
+/** Parses member IDs from the command line. */
 final class Ids {
     private Ids() {}
 
-    /** The only argument, a member's id in hexadecimal digits. */
+    /** Parses the only argument as a hexadecimal member ID. */
     static long member(Arguments arguments) {
         arguments.expect(1, 1, "member ID is not provided");
         try {

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code member} and what stands below it. */
+/** The {@code member} command and its subcommands. */
 public final class MemberCommand {
     private MemberCommand() {}
 
@@ -86,7 +86,7 @@ public final class MemberCommand {
         return urls;
     }
 
-    /** What the new member must be started with. */
+    /** Prints the environment variables that the new member must be started with. */
     private static void printSettings(Run run, String name, String urls, MemberAddResponse response) {
         List<String> cluster = new ArrayList<>();
         for (Member member : response.getMembersList()) {

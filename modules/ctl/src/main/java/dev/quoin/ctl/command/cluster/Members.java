@@ -13,11 +13,11 @@ import dev.quoin.protocol.rpc.MemberListResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commands that ask member after member. */
+/** Helpers for commands that call each member individually. */
 final class Members {
     private Members() {}
 
-    /** The endpoints that were given, or with {@code --cluster} those of all members. */
+    /** Returns the given endpoints or, with {@code --cluster}, the client URLs of all members. */
     static List<String> endpoints(Run run) {
         if (!run.flags().on("cluster")) {
             return run.endpoints();
@@ -38,7 +38,7 @@ final class Members {
         }
     }
 
-    /** How to reach one member alone. */
+    /** Returns a configuration that connects to this endpoint only. */
     static ClientConfig at(Run run, String endpoint) {
         return run.config().at(List.of(endpoint.strip()));
     }

@@ -9,11 +9,11 @@ import dev.quoin.protocol.rpc.StatusResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says which members are etcds and which are Quoins, where a cluster has both. */
+/** Reports which members run etcd and which run Quoin, if the cluster is mixed. */
 final class Mixture {
     private Mixture() {}
 
-    /** On standard error, so that what reads the output finds nothing new in it. */
+    /** Prints the report to standard error, so that scripts that parse standard output are unaffected. */
     static void tell(Run run, List<AtEndpoint<StatusResponse>> members) {
         List<String> etcds = new ArrayList<>();
         List<String> quoins = new ArrayList<>();
@@ -21,7 +21,7 @@ final class Mixture {
             try (Client client = run.open(Members.at(run, member.endpoint()))) {
                 (Program.of(client, run) == Program.QUOIN ? quoins : etcds).add(member.endpoint());
             } catch (RpcException e) {
-                // Its status was there a moment ago, so nothing more is said of it.
+                // The member's status was just printed, so omit it from this report without an error.
             }
         }
         if (!etcds.isEmpty() && !quoins.isEmpty()) {

@@ -14,7 +14,7 @@ import dev.quoin.protocol.rpc.MoveLeaderResponse;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
 
-/** {@code move-leader}: hands leadership to another member. */
+/** The {@code move-leader} command, which transfers leadership to another member. */
 public final class MoveLeaderCommand {
     private MoveLeaderCommand() {}
 

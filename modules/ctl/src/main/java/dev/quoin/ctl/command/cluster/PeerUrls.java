@@ -10,11 +10,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** Peer URLs, as they are typed. */
+/** Parses peer URLs from the command line. */
 final class PeerUrls {
     private PeerUrls() {}
 
-    /** Checks URLs separated by commas. */
+    /** Splits and validates a comma-separated list of URLs. */
     static List<String> of(String typed) {
         List<String> urls = Arrays.asList(Raw.text(typed).split(",", -1));
         urls.forEach(url -> check(url.strip()));

@@ -13,7 +13,7 @@ import dev.quoin.ctl.run.Run;
 import dev.quoin.ctl.text.Reason;
 import java.io.IOException;
 
-/** {@code snapshot} and what stands below it. */
+/** The {@code snapshot} command and its subcommands. */
 public final class SnapshotCommand {
     private SnapshotCommand() {}
 

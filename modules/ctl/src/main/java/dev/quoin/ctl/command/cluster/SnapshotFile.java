@@ -21,22 +21,22 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Writes what a member streams to a file of another name, and gives it its own when it is complete and on the disk. */
+/** Streams a snapshot to a temporary file, and renames the file after it is complete and synced to disk. */
 final class SnapshotFile {
     private static final int BLOCK = 512;
     private static final int CHECKSUM = 32;
 
     private SnapshotFile() {}
 
-    /** Takes the pieces of a snapshot. */
+    /** Receives the chunks of a snapshot. */
     private interface Target {
         void write(ByteBuffer piece) throws IOException;
     }
 
     /**
-     * Answers with the version of the server's storage, or nothing if it did not say.
+     * Saves a snapshot and returns the server's storage version, or an empty string if the server reports none.
      *
-     * @param keyFile has the key to encrypt the file by; empty for a file in clear
+     * @param keyFile the file with the encryption key, or an empty string to save the snapshot unencrypted
      */
     static String save(Client client, String path, String keyFile, Limit limit) throws IOException, RpcException {
         Path part = Path.of(path + ".part");

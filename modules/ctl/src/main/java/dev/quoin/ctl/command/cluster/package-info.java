@@ -1,4 +1,4 @@
-/** Commands about members, endpoints and their upkeep. */
+/** Commands for membership, endpoints and cluster maintenance. */
 @NullMarked
 package dev.quoin.ctl.command.cluster;
 

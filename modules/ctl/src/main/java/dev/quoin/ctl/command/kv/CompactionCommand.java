@@ -11,7 +11,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.CompactionResponse;
 
-/** {@code compaction}: forgets old revisions. */
+/** The {@code compaction} command, which discards old revisions. */
 public final class CompactionCommand {
     private CompactionCommand() {}
 

@@ -13,7 +13,7 @@ import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.DeleteRangeResponse;
 import java.util.concurrent.TimeUnit;
 
-/** {@code del}: removes keys. */
+/** The {@code del} command, which deletes keys. */
 public final class DelCommand {
     private static final long SECONDS_TO_THINK = 2;
 
@@ -39,7 +39,7 @@ public final class DelCommand {
                                 EtcdMethods.KV_DELETE_RANGE, request, DeleteRangeResponse.class, run.freshLimit())));
     }
 
-    /** Reads the flags and arguments of a del. */
+    /** Builds a delete request from the flags and arguments. */
     public static DeleteRangeRequest request(Arguments arguments) {
         arguments.expect(1, 2, "del command needs one argument as key and an optional argument as range_end");
         KeyRange.exclude(arguments, "prefix", "from-key");

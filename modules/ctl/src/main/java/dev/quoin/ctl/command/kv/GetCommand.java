@@ -17,7 +17,7 @@ import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.RangeStreamResponse;
 
-/** {@code get}: prints keys and values. */
+/** The {@code get} command, which prints keys and values. */
 public final class GetCommand {
     private GetCommand() {}
 
@@ -73,7 +73,7 @@ public final class GetCommand {
         return whole.build();
     }
 
-    /** Reads the flags and arguments of a get. */
+    /** Builds a range request from the flags and arguments. */
     public static RangeRequest request(Arguments arguments) {
         if (arguments.count() == 0) {
             throw ExitException.badArguments(
@@ -96,7 +96,7 @@ public final class GetCommand {
         return request.build();
     }
 
-    /** Whether a reading need not ask the leader. */
+    /** Parses the value of {@code --consistency}. Returns true for serializable, or false for linearizable. */
     public static boolean isSerializable(String consistency) {
         return switch (consistency) {
             case "s" -> true;

@@ -8,7 +8,7 @@ import dev.quoin.protocol.rpc.RangeRequest.SortOrder;
 import dev.quoin.protocol.rpc.RangeRequest.SortTarget;
 import java.util.Locale;
 
-/** How a get sorts, and which revisions it leaves out. */
+/** Applies the sort and revision filter flags of {@code get} to a request. */
 final class GetFilters {
     private GetFilters() {}
 
@@ -27,7 +27,7 @@ final class GetFilters {
             case "VERSION" -> SortTarget.VERSION;
             default -> throw bad("bad sort target " + flags.text("sort-by"));
         };
-        // The server answers in this order anyway; asked for it, it would collect all before it applies the limit.
+        // Ascending key order is the default. An explicit sort makes the server read all keys before the limit applies.
         boolean natural = target == SortTarget.KEY && order == SortOrder.ASCEND;
         request.setSortTarget(target).setSortOrder(natural ? SortOrder.NONE : order);
     }

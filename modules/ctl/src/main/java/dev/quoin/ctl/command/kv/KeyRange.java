@@ -6,14 +6,14 @@ import dev.quoin.cli.command.ExitException;
 import dev.quoin.ctl.text.Bytes;
 
 /**
- * The keys that a get or a del is about.
+ * The key range of a request.
  *
- * @param key the first
- * @param end the one after the last; empty for one key
+ * @param key the first key
+ * @param end the exclusive end of the range, or empty for a single key
  */
 public record KeyRange(ByteString key, ByteString end) {
 
-    /** Reads {@code <key> [range_end]} with {@code --prefix} and {@code --from-key}. */
+    /** Parses {@code <key> [range_end]} together with {@code --prefix} and {@code --from-key}. */
     static KeyRange of(Arguments arguments) {
         boolean prefix = arguments.flags().on("prefix");
         boolean fromKey = arguments.flags().on("from-key");
@@ -32,7 +32,7 @@ public record KeyRange(ByteString key, ByteString end) {
         return new KeyRange(key, end);
     }
 
-    /** All keys that begin so. */
+    /** Returns the range of all keys with the given prefix. */
     public static KeyRange prefix(String raw) {
         ByteString prefix = Bytes.of(raw);
         return prefix.isEmpty() ? new KeyRange(Keys.ZERO, Keys.ZERO) : new KeyRange(prefix, Keys.prefixEnd(prefix));

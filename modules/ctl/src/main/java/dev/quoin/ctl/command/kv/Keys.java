@@ -2,15 +2,15 @@ package dev.quoin.ctl.command.kv;
 
 import com.google.protobuf.ByteString;
 
-/** The ends of key ranges. */
+/** Computes the bounds of key ranges. */
 public final class Keys {
 
-    /** As the end of a range: all keys from its beginning on. As a key: the first there can be. */
+    /** A single zero byte. It is the smallest key, and as a range end it means that the range is unbounded. */
     public static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private Keys() {}
 
-    /** The first key after all those that begin so. */
+    /** Returns the smallest key after all keys with the prefix, or {@link #ZERO} if there is none. */
     public static ByteString prefixEnd(ByteString prefix) {
         for (int i = prefix.size() - 1; i >= 0; i--) {
             if (prefix.byteAt(i) != (byte) 0xff) {

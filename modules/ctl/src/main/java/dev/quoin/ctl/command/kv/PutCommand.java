@@ -15,7 +15,7 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import java.io.IOException;
 
-/** {@code put}: writes a key. */
+/** The {@code put} command, which writes a key. */
 public final class PutCommand {
     private static final String NEEDS = "put command needs 1 argument and input from stdin or 2 arguments";
 
@@ -55,7 +55,7 @@ public final class PutCommand {
                         .put(client.call(EtcdMethods.KV_PUT, request, PutResponse.class, run.freshLimit())));
     }
 
-    /** Reads the flags and arguments of a put. */
+    /** Builds a put request from the flags and arguments. */
     public static PutRequest request(Arguments arguments) {
         if (arguments.count() == 0) {
             throw ExitException.badArguments(NEEDS);

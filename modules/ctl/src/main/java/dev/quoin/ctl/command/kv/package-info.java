@@ -1,4 +1,4 @@
-/** Commands about keys: get, put, del and compaction. */
+/** The key-value commands: {@code get}, {@code put}, {@code del} and {@code compaction}. */
 @NullMarked
 package dev.quoin.ctl.command.kv;
 

@@ -14,7 +14,7 @@ import dev.quoin.ctl.run.Run;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.*;
 
-/** {@code lease} and what stands below it. */
+/** The {@code lease} command and its subcommands. */
 public final class LeaseCommand {
     private LeaseCommand() {}
 

@@ -1,4 +1,4 @@
-/** Commands about leases. */
+/** Commands that manage leases. */
 @NullMarked
 package dev.quoin.ctl.command.lease;
 

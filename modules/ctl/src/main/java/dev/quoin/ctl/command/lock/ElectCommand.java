@@ -15,7 +15,7 @@ import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code elect}: stands for election, or watches who leads. */
+/** The {@code elect} command, which campaigns in an election or observes its leader. */
 public final class ElectCommand {
     private static final long SECONDS = 60;
 

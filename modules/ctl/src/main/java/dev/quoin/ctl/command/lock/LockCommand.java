@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code lock}: holds a lock until it is told to end, or while a command runs. */
+/** The {@code lock} command, which holds a lock until it is interrupted or while a subprocess runs. */
 public final class LockCommand {
-    /** What etcdctl says when it is interrupted before it has what it waits for. */
+    /** The error that etcdctl prints if it is interrupted while waiting for a lock or for leadership. */
     static final String CANCELLED = "context canceled";
 
     private static final long SECONDS = 10;
@@ -47,7 +47,7 @@ public final class LockCommand {
             long revision = queue.enter(ByteString.EMPTY, run.limit()).getRevision();
             List<String> command =
                     run.arguments().words().subList(1, run.arguments().count());
-            // Who has given up does not want the command to begin.
+            // Do not start the subprocess after an interrupt, even if the lock was acquired.
             if (!queue.waitForTurn(stop) || stop.isDone() && !command.isEmpty()) {
                 queue.leave(run.freshLimit());
                 throw ExitException.of(ExitCode.ERROR, CANCELLED);

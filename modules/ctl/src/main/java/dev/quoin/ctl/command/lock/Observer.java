@@ -16,7 +16,7 @@ import dev.quoin.protocol.rpc.*;
 import dev.quoin.protocol.rpc.RangeRequest.SortOrder;
 import dev.quoin.protocol.rpc.RangeRequest.SortTarget;
 
-/** Prints who leads an election, again at each change. */
+/** Prints the leader of an election, initially and after every change. */
 final class Observer {
     private final Run run;
     private final Client client;
@@ -28,7 +28,7 @@ final class Observer {
         this.range = KeyRange.prefix(name + "/");
     }
 
-    /** Goes on until the process ends: there is nothing to give back, so a signal ends it at once. */
+    /** Runs until the process exits. An observer has nothing to release, so a signal ends it immediately. */
     void run(Interruption interruption) throws RpcException {
         RangeRequest oldest = RangeRequest.newBuilder()
                 .setKey(range.key())
@@ -73,7 +73,7 @@ final class Observer {
         run.out().flush();
     }
 
-    /** Follows a leader until its key is gone, or waits for the first one. */
+    /** Prints the leader's updates until its key is deleted or, if there is no leader, waits for a candidate. */
     private void follow(WatchCreateRequest.Builder request, boolean leads) throws RpcException {
         try (Watches watches = new Watches(client)) {
             watches.add(request.build(), event -> {

@@ -17,8 +17,9 @@ import dev.quoin.protocol.rpc.RangeRequest.SortTarget;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The keys below a name, in the order in which they were created: whose key is the oldest holds the lock, or leads.
- * Each waits for the key before its own. The layout is that of etcd's clients, so both kinds stand in one queue.
+ * The queue of waiters for a lock or an election: the keys under a name, ordered by create revision. The owner of the
+ * oldest key holds the lock or is the leader, and every other waiter watches the key before its own. The key layout
+ * matches that of etcd's clients, so they can share a queue with this tool.
  */
 final class Queue {
     private final Client client;
@@ -27,7 +28,11 @@ final class Queue {
     private final long lease;
     private long revision;
 
-    /** @param name a byte string */
+    /**
+     * Creates this session's view of a queue.
+     *
+     * @param name the name of the lock or election, as a byte string
+     */
     Queue(Client client, String name, Session session) {
         this.client = client;
         this.range = KeyRange.prefix(name + "/");
@@ -39,12 +44,12 @@ final class Queue {
         return key;
     }
 
-    /** The revision at which the own key was created. */
+    /** Returns the create revision of this session's key. */
     long revision() {
         return revision;
     }
 
-    /** Puts the own key at the end of the queue, unless it stands there. */
+    /** Adds this session's key to the end of the queue, unless it already exists. */
     ResponseHeader enter(ByteString value, Limit limit) throws RpcException {
         RequestOp put = RequestOp.newBuilder()
                 .setRequestPut(
@@ -74,8 +79,8 @@ final class Queue {
     }
 
     /**
-     * Waits until no older key is left. The answer is false if somebody wants to stop before that; who need not wait
-     * has the turn all the same, and gives it back.
+     * Waits until no older key remains. Returns false if {@code stop} completes first. If no older key exists, returns
+     * true even if {@code stop} is already complete. The caller must then leave the queue as usual.
      */
     boolean waitForTurn(CompletableFuture<?> stop) throws RpcException {
         RangeRequest newestOlder = RangeRequest.newBuilder()
@@ -116,7 +121,7 @@ final class Queue {
         }
     }
 
-    /** Takes the own key out, if it is still the one that was put there. */
+    /** Deletes this session's key if its create revision is unchanged. */
     void leave(Limit limit) throws RpcException {
         TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(created(revision))

@@ -9,7 +9,7 @@ import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
 import java.util.concurrent.CompletableFuture;
 
-/** A lease that lives as long as this process does: what hangs on it is given up when the process dies. */
+/** A lease that is kept alive while this process runs, so that its keys expire after the process dies. */
 final class Session {
     private final long lease;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
@@ -39,7 +39,7 @@ final class Session {
         return lease;
     }
 
-    /** Done when the lease is gone. */
+    /** Returns a future that completes when the lease is lost. */
     CompletableFuture<Void> lost() {
         return lost;
     }

@@ -1,4 +1,4 @@
-/** The commands lock and elect, and the session that they hold. */
+/** The {@code lock} and {@code elect} commands and their sessions. */
 @NullMarked
 package dev.quoin.ctl.command.lock;
 

@@ -20,7 +20,7 @@ import dev.quoin.protocol.rpc.*;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Copies keys from one cluster to another: first what is there at one revision, then every change after it. */
+/** Mirrors keys to another cluster: first the keys at one revision, then every later change. */
 final class Mirror {
     private static final long BATCH = 1000;
     private static final long SECONDS_BETWEEN_COUNTS = 30;
@@ -44,7 +44,7 @@ final class Mirror {
         this.range = KeyRange.prefix(prefix);
         this.revision = Math.max(0, flags.number("rev") - 1);
         this.maxOps = (int) Math.max(1, flags.number("max-txn-ops"));
-        // As in etcdctl, changes from a revision on lose their prefix unless another one is given.
+        // As in etcdctl, mirroring from a given revision strips the prefix unless --dest-prefix is set.
         String given = flags.text("dest-prefix");
         boolean keep = given.isEmpty() && !flags.on("no-dest-prefix") && revision == 0;
         this.destinationPrefix = keep ? prefix : given;
@@ -113,7 +113,7 @@ final class Mirror {
         return Bytes.of(destinationPrefix + (raw.startsWith(prefix) ? raw.substring(prefix.length()) : raw));
     }
 
-    /** Copies changes; those of one revision stay together, as long as they are no more than one request may hold. */
+    /** Copies events. The events of one revision form one transaction, unless they exceed {@code --max-txn-ops}. */
     private void copy(WatchEvent event) {
         if (event.isLast()) {
             throw ExitException.of(ExitCode.ERROR, event.failure());

@@ -14,7 +14,7 @@ import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
 import java.util.List;
 
-/** {@code make-mirror}: copies keys to another cluster, and goes on copying what changes. */
+/** The {@code make-mirror} command, which continuously copies keys to another cluster. */
 public final class MirrorCommand {
     private MirrorCommand() {}
 

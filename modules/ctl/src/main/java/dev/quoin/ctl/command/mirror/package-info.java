@@ -1,4 +1,4 @@
-/** The command make-mirror. */
+/** The {@code make-mirror} command. */
 @NullMarked
 package dev.quoin.ctl.command.mirror;
 

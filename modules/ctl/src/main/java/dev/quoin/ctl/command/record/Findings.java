@@ -3,7 +3,7 @@ package dev.quoin.ctl.command.record;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
-/** What differed between the recording and the replay. The first differences are printed, all are counted. */
+/** Counts the differences between a recording and its replay, and prints the first few. */
 final class Findings {
     private static final int SHOWN = 10;
 
@@ -29,7 +29,7 @@ final class Findings {
         }
     }
 
-    /** The replay cannot go on: what became of a request is unknown. */
+    /** Stops the replay because the outcome of a request is unknown. */
     synchronized void stop(String why) {
         if (stop == null) {
             stop = why;

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that a request reads or changes. Requests whose footprints overlap must keep their order. What concerns
- * leases or compacts may concern any key.
+ * The keys that a request reads or writes. Requests with overlapping footprints must stay in order. Lease and
+ * compaction requests are treated as touching every key.
  */
 final class Footprint {
     private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
@@ -23,7 +23,11 @@ final class Footprint {
 
     private final List<Range> ranges = new ArrayList<>();
 
-    /** @param to exclusive; null without end */
+    /**
+     * A key range.
+     *
+     * @param to the exclusive end, or null if the range is unbounded
+     */
     private record Range(ByteString from, @Nullable ByteString to) {
         boolean overlaps(Range other) {
             return isBefore(from, other.to) && isBefore(other.from, to);

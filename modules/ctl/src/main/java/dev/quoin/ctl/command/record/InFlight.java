@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Requests that are on their way at the same time: so many at most, and none that concerns the keys of another. */
+/** Runs a bounded number of requests concurrently, but never two with overlapping footprints. */
 final class InFlight implements AutoCloseable {
     private final int most;
     private final List<Footprint> under = new ArrayList<>();
@@ -15,7 +15,7 @@ final class InFlight implements AutoCloseable {
         this.most = most;
     }
 
-    /** Sends a request as soon as that is possible; blocks until then. */
+    /** Blocks until a slot is free and no overlapping request is in flight, then starts the request. */
     void send(Footprint keys, Runnable request) throws InterruptedException {
         synchronized (under) {
             while (under.size() >= most || under.stream().anyMatch(keys::overlaps)) {
@@ -35,7 +35,7 @@ final class InFlight implements AutoCloseable {
         });
     }
 
-    /** Waits for all answers. */
+    /** Waits for all requests to complete. */
     @Override
     public void close() {
         threads.close();

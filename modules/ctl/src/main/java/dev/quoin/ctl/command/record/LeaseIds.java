@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Leases that have another id at the target, because theirs was taken there. */
+/** Maps recorded lease IDs that were already in use on the target to their replacements. */
 final class LeaseIds {
     private final Map<Long, Long> others = new ConcurrentHashMap<>();
 
@@ -17,7 +17,7 @@ final class LeaseIds {
         others.put(recorded, target);
     }
 
-    /** The request with the target's ids, wherever it names a lease. */
+    /** Returns the request with all lease IDs translated to those of the target. */
     Message apply(Message request) {
         if (others.isEmpty()) {
             return request;

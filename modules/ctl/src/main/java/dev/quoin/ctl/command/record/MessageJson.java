@@ -12,8 +12,9 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Messages as JSON for people: bytes that are text stand there as text, others as {@code {"base64": "..."}}. Where
- * values are left out, {@code value_size} stands in their place, and is read as a value of so many zeros.
+ * Converts messages to and from human-readable JSON. Bytes that are valid UTF-8 are written as a string, and other
+ * bytes as {@code {"base64": "..."}}. An omitted value is replaced by {@code value_size}, which is read back as that
+ * many '0' characters.
  */
 final class MessageJson {
     private static final String VALUE = "value";
@@ -63,9 +64,9 @@ final class MessageJson {
     }
 
     /**
-     * Reads what {@link #of} has written.
+     * Parses JSON that {@link #of} wrote.
      *
-     * @throws IllegalArgumentException naming what does not belong there
+     * @throws IllegalArgumentException if a field or enum value is unknown; the message names it
      */
     static void read(JsonObject from, Message.Builder into) {
         from.entrySet().forEach(entry -> {

@@ -28,7 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code record}: prints what a member of Quoin carries out, one JSON object a line, until it is told to end. */
+/** The {@code record} command, which prints the requests that a Quoin member applies, one JSON object per line. */
 public final class RecordCommand {
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
@@ -128,7 +128,7 @@ public final class RecordCommand {
         }
     }
 
-    /** With the hash, unless values are missing or the member has compacted further meanwhile. */
+    /** Prints the last line. It includes the hash unless values were omitted or the revision has been compacted. */
     private void end(Client client) {
         JsonObject end = new JsonObject();
         end.addProperty("requests", count);

@@ -14,15 +14,15 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * A line of a recording that holds a request.
+ * A recorded request, which is one line of a recording.
  *
- * @param index its place in the log
- * @param time when it was carried out, in milliseconds since 1970
- * @param user who asked, empty for nobody in particular
- * @param revision the store's after it
- * @param error what it was answered with, empty where it succeeded
- * @param succeeded whether a transaction took its first branch
- * @param request the request itself
+ * @param index the log index
+ * @param time when the request was applied, in milliseconds since the epoch
+ * @param user the user who sent the request, or empty if anonymous
+ * @param revision the store's revision after the request
+ * @param error the error response, or empty on success
+ * @param succeeded whether a transaction took its success branch
+ * @param request the request
  */
 record Recorded(long index, long time, String user, long revision, String error, boolean succeeded, Message request) {
     private static final Set<String> ABOUT = Set.of("index", "time", "user", "revision", "error", "succeeded");
@@ -46,8 +46,8 @@ record Recorded(long index, long time, String user, long revision, String error,
     }
 
     /**
-     * The same for a recording without values. A transaction that compares values could not decide any more: in its
-     * place stands the branch that it took.
+     * Returns this request as it appears in a recording without values. A transaction that compares values could not be
+     * evaluated on replay, so it is replaced by the branch that it took.
      */
     Recorded decided() {
         if (!(request instanceof TxnRequest txn)
@@ -87,7 +87,11 @@ record Recorded(long index, long time, String user, long revision, String error,
                 .orElseThrow();
     }
 
-    /** @throws RuntimeException for a line that is none of these */
+    /**
+     * Parses a line of a recording.
+     *
+     * @throws RuntimeException if the line is not a valid recorded request
+     */
     static Recorded of(JsonObject line) {
         String operation = line.keySet().stream()
                 .filter(name -> !ABOUT.contains(name))
@@ -108,8 +112,8 @@ record Recorded(long index, long time, String user, long revision, String error,
     }
 
     /**
-     * Whether a state at a revision holds the effect of this request already. For what does not change the revision,
-     * such as a lease, that is certain only of earlier revisions.
+     * Returns true if the state at the given revision already includes this request. For a request that may leave the
+     * revision unchanged, such as a lease grant, this is certain only if it was applied at an earlier revision.
      */
     boolean isIn(long state) {
         boolean changesKeys =

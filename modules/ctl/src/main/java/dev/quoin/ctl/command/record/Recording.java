@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A recording that is read line by line. What is no such line ends the run with its number. */
+/** Reads a recording line by line. A malformed line fails the command with an error that gives the line number. */
 final class Recording implements AutoCloseable {
     private final String name;
     private final BufferedReader lines;
@@ -32,7 +32,11 @@ final class Recording implements AutoCloseable {
         this.begin = first.getAsJsonObject("begin").get("revision").getAsLong();
     }
 
-    /** @param file its path, or a dash for the standard input */
+    /**
+     * Opens a recording.
+     *
+     * @param file the path, or {@code -} for standard input
+     */
     static Recording open(String file) {
         try {
             return new Recording(
@@ -45,18 +49,18 @@ final class Recording implements AutoCloseable {
         }
     }
 
-    /** The revision of the state that the first request met. */
+    /** Returns the store's revision before the first request. */
     long begin() {
         return begin;
     }
 
-    /** The last line's content, once {@link #next} has come to it; null where the recording was cut off. */
+    /** Returns the end record after {@link #next} has reached it. Returns null before that, or if it is missing. */
     @Nullable
     JsonObject end() {
         return end;
     }
 
-    /** The next request, or null after the last. */
+    /** Returns the next request, or null at the end. */
     @Nullable
     Recorded next() {
         JsonObject line = end == null ? line() : null;
@@ -95,7 +99,7 @@ final class Recording implements AutoCloseable {
         try {
             lines.close();
         } catch (IOException e) {
-            // It was only read.
+            // The file was only read, so no data is lost.
         }
     }
 }

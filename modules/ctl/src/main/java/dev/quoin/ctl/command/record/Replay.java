@@ -12,7 +12,7 @@ import dev.quoin.protocol.rpc.TxnResponse;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** One replay of a recording. */
+/** Replays a recording against a cluster and compares the results. */
 final class Replay {
     private final Run run;
     private final Recording recording;
@@ -34,7 +34,7 @@ final class Replay {
         this.findings = new Findings(run.err());
     }
 
-    /** Sends everything; returns whether all was as recorded. */
+    /** Sends all requests. Returns true if all results match the recording. */
     boolean run() {
         long start = System.nanoTime();
         try {

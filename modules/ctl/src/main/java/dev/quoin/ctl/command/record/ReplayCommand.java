@@ -8,7 +8,7 @@ import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
 
-/** {@code replay}: sends a recording to another cluster, and compares what comes of it. */
+/** The {@code replay} command, which sends a recording to another cluster and compares the results. */
 public final class ReplayCommand {
     private static final int MOST_IN_FLIGHT = 10_000;
 
@@ -57,7 +57,7 @@ public final class ReplayCommand {
                 return speed;
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         throw ExitException.badArguments("--speed must be a number from 0 on, not \"" + text + "\"");
     }

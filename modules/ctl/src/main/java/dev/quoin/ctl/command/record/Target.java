@@ -22,9 +22,9 @@ import dev.quoin.protocol.rpc.TxnRequest;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The cluster that requests are sent to again. */
+/** The cluster that a recording is replayed against. */
 final class Target {
-    /** Leases end there when the recording says so, and not before. */
+    /** Added to each TTL, so that leases end when the recording revokes them and do not expire earlier. */
     private static final long MORE_SECONDS = TimeUnit.DAYS.toSeconds(1);
 
     private static final long PAUSE_MILLIS = 10;
@@ -53,7 +53,7 @@ final class Target {
         return client.call(EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class, Limit.in(patience));
     }
 
-    /** Sends a request again, as often as the target says that it has too many. */
+    /** Sends a request, retrying for as long as the target responds with "too many requests". */
     Message send(Message recorded) throws RpcException, InterruptedException {
         Message request = leases.apply(recorded);
         while (true) {
@@ -81,7 +81,7 @@ final class Target {
         return client.call(method, request, Message.class, Limit.in(patience));
     }
 
-    /** Under the same id where it is free, since keys remember it. */
+    /** Grants a lease. Keys store their lease ID, so the recorded ID is reused unless it is taken. */
     private Message grant(LeaseGrantRequest recorded) throws RpcException {
         LeaseGrantRequest longer =
                 recorded.toBuilder().setTTL(recorded.getTTL() + MORE_SECONDS).build();
@@ -98,7 +98,7 @@ final class Target {
         }
     }
 
-    /** The revision that an answer tells. */
+    /** Returns the revision in a response's header. */
     static long revision(Message answer) {
         return ((ResponseHeader) answer.getField(answer.getDescriptorForType().findFieldByName("header")))
                 .getRevision();

@@ -1,4 +1,4 @@
-/** Requests of one cluster, written to a file and sent to another. */
+/** Records the requests of one cluster and replays them against another. */
 @NullMarked
 package dev.quoin.ctl.command.record;
 

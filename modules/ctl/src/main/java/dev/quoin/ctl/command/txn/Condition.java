@@ -9,7 +9,7 @@ import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.Compare.CompareResult;
 import dev.quoin.protocol.rpc.Compare.CompareTarget;
 
-/** One condition of a transaction: {@code mod("key") > "5"}. */
+/** Parses one comparison of a transaction, such as {@code mod("key") > "5"}. */
 final class Condition {
     private final String line;
     private final String target;

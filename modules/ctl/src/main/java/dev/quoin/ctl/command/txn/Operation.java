@@ -13,7 +13,7 @@ import dev.quoin.ctl.text.Argify;
 import dev.quoin.protocol.rpc.RequestOp;
 import java.util.List;
 
-/** One request of a transaction: a get, a put or a del with its flags, as on the command line. */
+/** Parses one operation of a transaction: a get, put or del with the same flags as on the command line. */
 final class Operation {
     private Operation() {}
 

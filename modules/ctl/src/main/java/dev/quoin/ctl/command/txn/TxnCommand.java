@@ -14,7 +14,7 @@ import dev.quoin.protocol.rpc.TxnResponse;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** {@code txn}: several requests at once, if conditions hold. */
+/** The {@code txn} command, which runs requests atomically, depending on comparisons. */
 public final class TxnCommand {
     private TxnCommand() {}
 

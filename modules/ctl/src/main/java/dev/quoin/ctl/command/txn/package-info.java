@@ -1,4 +1,4 @@
-/** The command txn. */
+/** The {@code txn} command. */
 @NullMarked
 package dev.quoin.ctl.command.txn;
 

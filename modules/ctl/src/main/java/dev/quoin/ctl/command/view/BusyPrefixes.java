@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Counts changes by the first parts of their keys. It watches all keys, so it costs the cluster something. */
+/** Counts changes per key prefix. It watches all keys, which adds load to the cluster. */
 final class BusyPrefixes implements AutoCloseable {
     private static final int SHOWN = 5;
     private static final int MOST = 10_000;
@@ -49,14 +49,14 @@ final class BusyPrefixes implements AutoCloseable {
         }
     }
 
-    /** The first two parts of a path, the whole of a key that is none. */
+    /** Returns the first two segments of a path-like key, or the whole key if it is not a path. */
     private static String prefix(String key) {
         int first = key.indexOf('/', 1);
         int second = first < 0 ? -1 : key.indexOf('/', first + 1);
         return second > 0 ? key.substring(0, second + 1) : first > 0 ? key.substring(0, first + 1) : key;
     }
 
-    /** The busiest since the last call. */
+    /** Returns the lines that list the busiest prefixes since the previous call. */
     synchronized List<String> lines() {
         double seconds = Math.max(0.001, (System.nanoTime() - since) / 1e9);
         List<String> lines = new ArrayList<>(List.of("CHANGES/S  PREFIX"));

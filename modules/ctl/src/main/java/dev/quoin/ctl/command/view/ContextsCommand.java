@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code contexts} and what stands below it: named endpoints with their credentials. */
+/** The {@code contexts} command and its subcommands, which manage named endpoints and credentials. */
 public final class ContextsCommand {
     private static final Set<String> FILES = Set.of("cert", "key", "cacert");
     private static final Set<String> SECRETS = Set.of("password", "auth-jwt-token");
@@ -112,7 +112,7 @@ public final class ContextsCommand {
         });
     }
 
-    /** A user may carry a password behind a colon. */
+    /** Masks secrets, including the password in {@code --user=name:password}. */
     private static String shown(String flag, String value) {
         if (SECRETS.contains(flag)) {
             return "********";

@@ -16,7 +16,7 @@ import dev.quoin.protocol.mvcc.KeyValue;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/** {@code diff}: what changed below a prefix between two revisions. */
+/** The {@code diff} command, which shows the changes under a prefix between two revisions. */
 public final class DiffCommand {
     private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
@@ -65,13 +65,13 @@ public final class DiffCommand {
                 return revision;
             }
         } catch (GoNumber.SyntaxException e) {
-            // said below, with the word that was given
+            // Reported below, with the invalid argument.
         }
         throw ExitException.badArguments(
                 "bad revision " + run.arguments().word(argument) + ": get -w fields prints the newest one");
     }
 
-    /** Both sides come in the order of their keys, and so are merged. */
+    /** Compares two revisions in a single merge pass, since both are sorted by key. */
     private void compare(Pages old, Pages young) throws RpcException {
         KeyValue before = old.next();
         KeyValue after = young.next();

@@ -15,8 +15,8 @@ import org.jline.utils.InfoCmp.Capability;
 import org.jline.utils.NonBlockingReader;
 
 /**
- * The whole terminal, for lines that change. In the end it shows what it showed before. A terminal that cannot do that
- * keeps the last lines, and the prompt follows below them.
+ * A full-screen display that is redrawn in place. Closing it restores the previous screen. If the terminal has no
+ * alternate screen, the last frame stays and the prompt appears below it.
  */
 final class LiveScreen implements AutoCloseable {
     private static final int CONTROL_C = 3;
@@ -34,13 +34,13 @@ final class LiveScreen implements AutoCloseable {
     LiveScreen() throws IOException {
         terminal = TerminalBuilder.builder().system(true).build();
         before = terminal.enterRawMode();
-        // The terminal has set handlers of its own, under which it would stay as it is here.
+        // Replace JLine's signal handlers, which would exit without restoring the terminal.
         signal = Signals.take();
         alternate = terminal.puts(Capability.enter_ca_mode);
         display = new Display(terminal, true);
     }
 
-    /** Shows lines from the top, as far as there is room. Nothing else is left on the screen. */
+    /** Replaces the screen's content with the given lines, truncated to fit. */
     void draw(List<String> lines) {
         int columns = Math.max(20, terminal.getWidth());
         int rows = Math.max(3, terminal.getHeight());
@@ -58,7 +58,7 @@ final class LiveScreen implements AutoCloseable {
         lastLine = shown.size() - 1;
     }
 
-    /** Waits for the time to pass or for a key; answers whether to go on. */
+    /** Waits for the given time, a key press or a signal. Returns false if the command should exit. */
     boolean waits(Duration time) throws IOException, InterruptedException {
         long until = System.nanoTime() + time.toNanos();
         while (!signal.isDone() && System.nanoTime() - until < 0) {
@@ -72,7 +72,7 @@ final class LiveScreen implements AutoCloseable {
         return !signal.isDone();
     }
 
-    /** The signal that ended it, or 0. */
+    /** Returns the number of the signal that was received, or 0 if there was none. */
     int signal() {
         return signal.getNow(0);
     }

@@ -9,7 +9,7 @@ import dev.quoin.ctl.run.Run;
 import dev.quoin.ctl.text.Bytes;
 import dev.quoin.protocol.mvcc.KeyValue;
 
-/** {@code ls}: keys as a tree, counted. */
+/** The {@code ls} command, which shows keys as a tree with counts. */
 public final class LsCommand {
     private LsCommand() {}
 

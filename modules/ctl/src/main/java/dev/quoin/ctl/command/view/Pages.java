@@ -14,7 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The pairs of a range as they were at one revision, page after page, so that no answer is large. */
+/** Iterates over a key range at a fixed revision, using pagination to keep responses small. */
 final class Pages {
     private static final long PAGE = 1000;
 
@@ -27,7 +27,11 @@ final class Pages {
     private Iterator<KeyValue> page = List.<KeyValue>of().iterator();
     private boolean more = true;
 
-    /** @param revision the revision to read; 0 for the newest, which then stays the same for all pages */
+    /**
+     * Creates an iterator.
+     *
+     * @param revision the revision to read, or 0 to pin the latest revision when the first page is read
+     */
     Pages(Run run, Client client, KeyRange range, long revision, boolean keysOnly) {
         this.run = run;
         this.client = client;
@@ -37,7 +41,7 @@ final class Pages {
         this.from = range.key();
     }
 
-    /** The next pair, or null at the end. */
+    /** Returns the next key-value pair, or null at the end. */
     @Nullable
     KeyValue next() throws RpcException {
         if (!page.hasNext() && more) {
@@ -63,7 +67,7 @@ final class Pages {
                 .build();
     }
 
-    /** The revision that is read; 0 before the first pair. */
+    /** Returns the revision being read. If the latest was requested, this is 0 until the first page is read. */
     long revision() {
         return revision;
     }

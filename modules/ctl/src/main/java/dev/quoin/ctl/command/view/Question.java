@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question that is asked again at every look. Who looks need not wait for a slow answer: the one before counts for a
- * while. Used by one thread.
+ * An asynchronous query that is repeated on every poll. If a response is slow, the previous result is reused for a
+ * limited time, so that the caller need not wait. This class is not thread-safe.
  */
 final class Question<T> {
     private final Supplier<T> asking;
@@ -19,12 +19,16 @@ final class Question<T> {
     private @Nullable T last;
     private long asked;
 
-    /** @param asking blocks until there is an answer, on a thread of its own */
+    /**
+     * Creates a query.
+     *
+     * @param asking the blocking call, which runs on a separate thread
+     */
     Question(Supplier<T> asking) {
         this.asking = asking;
     }
 
-    /** Asks, unless an answer is still awaited. */
+    /** Starts the query, unless one is still pending. */
     void ask() {
         if (answer == null) {
             asked = System.nanoTime();
@@ -34,11 +38,11 @@ final class Question<T> {
     }
 
     /**
-     * The answer to what was asked.
+     * Returns the result of the pending query or, on timeout, the previous result or a fallback.
      *
-     * @param until when to stop waiting, on the clock of {@link System#nanoTime}
-     * @param valid how long after the question the answer before it counts
-     * @param silence what to say where there is no answer, and for how long there was none
+     * @param until the deadline, on the {@link System#nanoTime} clock
+     * @param valid how long after the start of the pending query the previous result may be used
+     * @param silence computes the fallback from the time spent waiting
      */
     T answer(long until, Duration valid, Function<Duration, T> silence) throws InterruptedException {
         CompletableFuture<T> awaited = answer;

@@ -5,24 +5,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cluster looked like at one moment.
+ * The state of a cluster at one point in time.
  *
- * @param nanos the moment
- * @param members its members, as they answered
- * @param alarms alarms that are raised, such as {@code NOSPACE at 8e9e05c52164694d}
- * @param readMillis how long a linearizable read took; negative if it failed
+ * @param nanos the time of the sample, on the {@link System#nanoTime} clock
+ * @param members the state of each member
+ * @param alarms the active alarms, such as {@code NOSPACE at 8e9e05c52164694d}
+ * @param readMillis the latency of a linearizable read, or a negative value if it failed
  */
 record Sample(long nanos, List<MemberSample> members, List<String> alarms, double readMillis) {
 
     /**
-     * One member.
+     * The state of one member.
      *
-     * @param endpoint where it was asked, or where the other members expect it
-     * @param name its name, or empty
-     * @param started whether it has ever been seen in the cluster
-     * @param status its answer, or null if there was none
-     * @param millis how long the answer took
-     * @param error why there was none, or empty
+     * @param endpoint the client URL, or the peer URL if the member has not started
+     * @param name the member's name, or empty
+     * @param started whether the member has ever joined the cluster
+     * @param status the status response, or null if there was none
+     * @param millis the latency of the status call
+     * @param error the reason why there was no response, or empty
      */
     record MemberSample(
             String endpoint,
@@ -32,7 +32,7 @@ record Sample(long nanos, List<MemberSample> members, List<String> alarms, doubl
             double millis,
             String error) {}
 
-    /** The highest index that any member has in its log. */
+    /** Returns the highest Raft index that any member reports. */
     long highestIndex() {
         return members.stream()
                 .mapToLong(each -> each.status() == null ? 0 : each.status().getRaftIndex())
@@ -40,7 +40,7 @@ record Sample(long nanos, List<MemberSample> members, List<String> alarms, doubl
                 .orElse(0);
     }
 
-    /** The highest revision that any member has applied. */
+    /** Returns the highest revision that any member has applied. */
     long revision() {
         return members.stream()
                 .mapToLong(each ->

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Asks all members at once how they are, again and again over the same connections. Used by one thread. */
+/** Polls the status of all members concurrently, reusing connections. This class is not thread-safe. */
 final class Sampler implements AutoCloseable {
     private static final double NANOS_PER_MILLI = 1e6;
     private static final Comparator<MemberSample> STARTED_FIRST = Comparator.comparing(MemberSample::started)
@@ -35,10 +35,14 @@ final class Sampler implements AutoCloseable {
     private final Map<Member, Asked> asked = new HashMap<>();
     private volatile List<Member> members;
 
-    /** A member that can be asked, and what it is asked. */
+    /** The client and the status query for one member. */
     private record Asked(Client client, Question<MemberSample> status) {}
 
-    /** @param patience how long an answer may take */
+    /**
+     * Connects to the cluster and fetches the member list.
+     *
+     * @param patience the timeout of each call
+     */
     Sampler(Run run, ClientConfig config, Duration patience) throws RpcException {
         this.run = run;
         this.config = config;
@@ -48,10 +52,10 @@ final class Sampler implements AutoCloseable {
     }
 
     /**
-     * Looks at the cluster.
+     * Takes a sample of the cluster.
      *
-     * @param wait how long at most; who has not answered by then is shown as before
-     * @param valid how long that goes on; from then on a member counts as silent
+     * @param wait the maximum time to wait; a member that has not responded by then keeps its previous status
+     * @param valid how long the previous status may be reused before the member is shown as down
      */
     Sample take(Duration wait, Duration valid) throws InterruptedException {
         long until = System.nanoTime() + wait.toNanos();
@@ -76,7 +80,7 @@ final class Sampler implements AutoCloseable {
         return new Sample(System.nanoTime(), samples, raised, readMillis);
     }
 
-    /** A member may have left, or be reached elsewhere since. */
+    /** Closes the clients of members that were removed or whose URLs changed. */
     private void forgetOthers(List<Member> now) {
         asked.entrySet().removeIf(each -> {
             boolean stays = now.contains(each.getKey());
@@ -116,7 +120,7 @@ final class Sampler implements AutoCloseable {
         return down(member, String.format(Locale.ROOT, "no answer for %.1f s", waited.toMillis() / 1e3));
     }
 
-    /** Added to the cluster, and never seen since: it has no name and no client URLs yet. */
+    /** Describes a member that was added but has never started, so it has no name or client URLs yet. */
     private static MemberSample unstarted(Member member) {
         String url = member.getPeerURLsCount() == 0 ? "" : member.getPeerURLs(0);
         return new MemberSample(url, "", false, null, 0, "member " + Long.toHexString(member.getID()));

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** {@code top}: the members of a cluster, as they are from moment to moment. */
+/** The {@code top} command, which shows a live view of a cluster's members. */
 public final class TopCommand {
     private static final Duration SHORTEST = Duration.ofMillis(100);
-    /** How long the screen stands still because a member does not answer. */
+    /** The maximum time that an unresponsive member can delay a screen refresh. */
     private static final Duration LONGEST_WAIT = Duration.ofMillis(500);
 
     private TopCommand() {}
@@ -44,7 +44,7 @@ public final class TopCommand {
         if (interval.compareTo(SHORTEST) < 0) {
             throw ExitException.badArguments("--interval must be 100ms at least");
         }
-        // Read once: it may ask for a password.
+        // Read the configuration once, because it may prompt for a password.
         ClientConfig config = run.config();
         Duration patience = run.flags().duration("command-timeout");
         try (Sampler sampler = new Sampler(run, config, patience);

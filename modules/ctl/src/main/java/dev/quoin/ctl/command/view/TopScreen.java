@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The lines of {@code top}, made of two samples: what changed between them gives the rates. */
+/** Formats the output of {@code top}. Rates are computed from the difference between two samples. */
 final class TopScreen {
     private static final String ROW = "%-14s %-24s %-9s %-8s %9s %7s %9s %9s %8s  %s";
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Keys counted below the folders that a separator makes of them. */
+/** Counts keys in a directory tree that results from splitting them at a separator. */
 final class Tree {
     private static final int MOST_FOLDERS = 100_000;
 
@@ -16,7 +16,11 @@ final class Tree {
     private final Folder root = new Folder();
     private int folders;
 
-    /** @param depth how many levels are told apart; what lies deeper is only counted */
+    /**
+     * Creates an empty tree.
+     *
+     * @param depth the number of levels to keep; deeper keys are only counted in their ancestors
+     */
     Tree(String separator, int depth) {
         this.separator = separator;
         this.depth = depth;
@@ -27,7 +31,7 @@ final class Tree {
         final Map<String, Folder> below = new TreeMap<>();
     }
 
-    /** Counts a key; answers false if there are too many folders to go on. */
+    /** Counts a key. Returns false if the tree has reached its size limit. */
     boolean add(String key) {
         Folder folder = root;
         folder.keys++;
@@ -47,7 +51,7 @@ final class Tree {
         return folders < MOST_FOLDERS;
     }
 
-    /** One line for each folder and key, counts on the right. */
+    /** Prints one line per directory and key, with the counts on the right. */
     void print(PrintStream out, String title) {
         List<String[]> lines = new ArrayList<>();
         lines.add(new String[] {title.isEmpty() ? "(all keys)" : Raw.text(title), Long.toString(root.keys)});

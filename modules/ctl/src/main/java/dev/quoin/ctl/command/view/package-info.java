@@ -1,4 +1,4 @@
-/** Commands beyond etcdctl: top, ls, diff and contexts. */
+/** Commands that etcdctl does not have: {@code top}, {@code ls}, {@code diff} and {@code contexts}. */
 @NullMarked
 package dev.quoin.ctl.command.view;
 

@@ -8,11 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The command that is run for an event, which it finds in variables. */
+/** Runs a subprocess for a watch event, passing the event in environment variables. */
 final class EventCommand {
     private EventCommand() {}
 
-    /** Runs it to its end. A command that fails ends the whole program. */
+    /** Runs the subprocess and waits for it. If it fails, this process exits. */
     static void run(List<String> command, long revision, Event event) {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("ETCD_WATCH_REVISION", Long.toString(revision));

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Watches that are typed: each line {@code watch …} starts one, and {@code progress} asks how far they have come. */
+/** Implements interactive mode: each {@code watch} line starts a watch, and {@code progress} requests progress. */
 final class InteractiveWatch {
     private final Run run;
     private final String key;
@@ -85,7 +85,7 @@ final class InteractiveWatch {
         start(client).add(request, WatchCommand.printer(run, meant.command()));
     }
 
-    /** The stream is opened with the first watch, and read by a thread of its own. */
+    /** Returns the watch stream. The first call opens it and starts a thread that reads it. */
     private Watches start(Client client) {
         if (watches != null && !watches.isClosed()) {
             return watches;

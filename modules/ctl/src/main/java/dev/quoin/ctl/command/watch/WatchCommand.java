@@ -18,7 +18,7 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** {@code watch}: prints what changes, and runs a command for each change. */
+/** The {@code watch} command, which prints changes and optionally runs a subprocess for each. */
 public final class WatchCommand {
     private WatchCommand() {}
 
@@ -83,7 +83,7 @@ public final class WatchCommand {
                 .build();
     }
 
-    /** Prints what a watch tells, and runs the command for each event. */
+    /** Returns a listener that prints watch responses and runs the subprocess for each event. */
     static Consumer<WatchEvent> printer(Run run, List<String> command) {
         return event -> {
             if (event.isLast()) {

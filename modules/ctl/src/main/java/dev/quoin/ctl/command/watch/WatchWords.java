@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the words of a watch mean.
+ * The parsed positional arguments of {@code watch}.
  *
- * @param watched a key, or a key and the end of a range
- * @param command what to run for each event; empty for nothing
+ * @param watched a key, optionally followed by a range end
+ * @param command the command to run for each event, or empty for none
  */
 record WatchWords(List<String> watched, List<String> command) {
     static final String WRONG_NUMBER = "bad number of arguments";
@@ -17,10 +17,10 @@ record WatchWords(List<String> watched, List<String> command) {
     private static final String NO_COMMAND = WRONG_NUMBER + " (found separator --, but no commands)";
 
     /**
-     * Reads a command line.
+     * Parses a command line.
      *
-     * @param key the key that the environment names, or empty
-     * @param end the end of the range that the environment names, or empty
+     * @param key the value of {@code ETCDCTL_WATCH_KEY}, or empty
+     * @param end the value of {@code ETCDCTL_WATCH_RANGE_END}, or empty
      */
     static WatchWords ofCommandLine(Arguments arguments, String key, String end) {
         List<String> all = arguments.all();
@@ -28,7 +28,12 @@ record WatchWords(List<String> watched, List<String> command) {
         return of(after, arguments.words(), key, end);
     }
 
-    /** @param after all words behind the name of the command; @param words those of them that are no flags */
+    /**
+     * Splits the arguments into the watched range and the command to run.
+     *
+     * @param after all arguments after the command name
+     * @param words the positional arguments among them
+     */
     static WatchWords of(List<String> after, List<String> words, String key, String end) {
         int separator = after.indexOf("--");
         if (separator >= 0 && separator == after.size() - 1) {

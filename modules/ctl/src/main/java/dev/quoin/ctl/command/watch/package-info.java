@@ -1,4 +1,4 @@
-/** The command watch. */
+/** The {@code watch} command. */
 @NullMarked
 package dev.quoin.ctl.command.watch;
 

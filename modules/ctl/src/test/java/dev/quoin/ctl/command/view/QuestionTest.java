@@ -24,14 +24,14 @@ class QuestionTest {
     }
 
     @Test
-    void whoDoesNotAnswerInTimeIsSilentAndHeardLater() throws InterruptedException {
+    void returnsFallbackOnTimeoutAndLateResultAfterwards() throws InterruptedException {
         assertThat(answer(Duration.ZERO, LONG)).isEqualTo("silent");
         member.add("first");
         assertThat(answer(LONG, LONG)).isEqualTo("first");
     }
 
     @Test
-    void anAnswerCountsForAWhile() throws InterruptedException {
+    void reusesPreviousResultUntilItExpires() throws InterruptedException {
         member.add("first");
         assertThat(answer(LONG, LONG)).isEqualTo("first");
         assertThat(answer(Duration.ZERO, LONG)).isEqualTo("first");
