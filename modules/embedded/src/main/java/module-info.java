@@ -1,4 +1,4 @@
-/** Nodes and clusters in the process of another program, with faults on demand. */
+/** Nodes and clusters embedded in another application, with fault injection. */
 module dev.quoin.embedded {
     requires static org.jspecify;
     requires dev.quoin.distribution;

@@ -3,9 +3,9 @@ package dev.quoin.embedded;
 import dev.quoin.api.config.ConfigException;
 import java.util.Map;
 
-/** What helps a program against the mistakes that it is most likely to make. The node's own messages know operators. */
+/** Adds advice for embedding applications to common startup errors, whose messages are written for operators. */
 final class Advice {
-    /** By a part of the node's message. */
+    /** Maps a substring of the node's error message to the advice. */
     private static final Map<String, String> KNOWN = Map.of(
             "address already in use", "somebody else has the port: name another one, or 0 for any that is free",
             "is in use by another process", "give each server a data folder of its own",

@@ -12,14 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder in which members have theirs.
+ * The directory that holds the data of a server or of all members of a cluster.
  *
- * @param temporary whether it goes with the nodes
+ * @param temporary whether the directory is deleted when the server or cluster is closed
  */
 record DataFolder(Path path, boolean temporary) {
     private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
 
-    /** A folder that was asked for, or a temporary one for null. */
+    /** Creates the requested directory, or a temporary one if {@code wanted} is null. */
     static DataFolder of(@Nullable Path wanted) {
         try {
             return wanted == null
@@ -30,7 +30,7 @@ record DataFolder(Path path, boolean temporary) {
         }
     }
 
-    /** What cannot be removed stays, and is named in the log: no program should fail for it. */
+    /** Deletes the directory if it is temporary. A failure is only logged, since it should not fail the application. */
     void remove() {
         if (!temporary) {
             return;

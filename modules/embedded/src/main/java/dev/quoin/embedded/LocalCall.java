@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** A unary call of the program itself, without a network. */
+/** An in-process unary call that bypasses the network. */
 final class LocalCall implements Call {
     private final String method;
     private final Executor loop;
@@ -21,7 +21,7 @@ final class LocalCall implements Call {
         this.loop = loop;
     }
 
-    /** The answer, or a {@link QuoinException} with the text of the error. */
+    /** Returns a future for the response. On error, it fails with a {@link QuoinException} that has the error text. */
     CompletableFuture<byte[]> answer() {
         return answer;
     }
@@ -90,7 +90,7 @@ final class LocalCall implements Call {
 
     @Override
     public void request(int messages) {
-        // A unary call has one message, which comes by itself.
+        // A unary call has a single message, which is delivered without being requested.
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Calls of the program itself to a node, on a thread that stands for their event loop. */
+/** Makes in-process calls to a node, on a thread that acts as their event loop. */
 final class LocalCalls implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -23,9 +23,9 @@ final class LocalCalls implements AutoCloseable {
     }
 
     /**
-     * Calls a method with one message, and waits for the answer.
+     * Calls a unary method and waits for the response.
      *
-     * @throws QuoinException with the text of the error
+     * @throws QuoinException with the error text, if the call fails or times out
      */
     byte[] ask(EtcdMethods method, byte[] request) {
         if (!(api.method(method.path()) instanceof ApiMethod.Unary unary)) {

@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that a member is started with, and started with again.
+ * The configuration that a member is started and restarted with.
  *
- * @param peerUrl null for one that is alone for good
- * @param users whom it adds to a new cluster
+ * @param peerUrl the peer URL, or null for a standalone node, which never has peers
+ * @param users the users that this member creates in a new cluster
  */
 record MemberPlan(
         String name,
@@ -26,7 +26,7 @@ record MemberPlan(
         List<Provider> plugins,
         Map<String, String> users,
         Duration patience) {
-    /** One that is alone: it needs no port for others. */
+    /** Returns the plan for a standalone node, which needs no peer port. */
     static MemberPlan alone(NodeBuilder<?> builder, String name, int clientPort, Path folder) {
         URI clientUrl = url(builder, clientPort);
         List<String> flags = common(builder, name, folder, clientUrl, 0);
@@ -43,9 +43,9 @@ record MemberPlan(
     }
 
     /**
-     * The members of a cluster.
+     * Returns the plans for the members of a cluster.
      *
-     * @param prefix begins their names; a number follows
+     * @param prefix the prefix of the member names, to which a number is appended
      */
     static List<MemberPlan> cluster(
             NodeBuilder<?> builder, String token, String prefix, List<Integer> clientPorts, Path folder) {
@@ -57,7 +57,7 @@ record MemberPlan(
         List<MemberPlan> plans = new ArrayList<>();
         for (int i = 0; i < peerUrls.size(); i++) {
             String name = prefix + (i + 1);
-            // Folders do not follow the names, so that renamed members keep their data.
+            // Directory names do not depend on member names, so that renamed members keep their data.
             Path own = folder.resolve("m" + (i + 1));
             URI clientUrl = url(builder, clientPorts.get(i));
             List<String> flags = common(builder, name, own, clientUrl, i);
@@ -73,7 +73,7 @@ record MemberPlan(
                     peerUrls.get(i),
                     given(builder, flags, true),
                     List.copyOf(builder.plugins),
-                    // One is enough, and two would be in each other's way.
+                    // Only the first member creates the users, since concurrent attempts would conflict.
                     i == 0 ? Map.copyOf(builder.users) : Map.of(),
                     builder.patience));
         }
@@ -96,7 +96,7 @@ record MemberPlan(
         return flags;
     }
 
-    /** What the program said itself comes last, because the last of two flags counts. */
+    /** Appends the TLS flags and then the application's own flags, because the last occurrence of a flag wins. */
     private static List<String> given(NodeBuilder<?> builder, List<String> flags, boolean peers) {
         QuoinTls tls = builder.tls;
         if (tls != null) {

@@ -1,29 +1,29 @@
 package dev.quoin.embedded;
 
 /**
- * A member as it sees itself at one moment.
+ * A snapshot of a member's state, as that member sees it.
  *
- * @param name its name
- * @param life whether it runs
- * @param memberId the id by which the cluster knows it; 0 before its first start
- * @param leaderId the member that leads, 0 where it knows none
- * @param term the number of the present leadership
- * @param appliedIndex the last entry of the log that it has applied
+ * @param name the member's name
+ * @param life the lifecycle state
+ * @param memberId the member ID, or 0 before the first start
+ * @param leaderId the leader's member ID, or 0 if no leader is known
+ * @param term the current leadership term
+ * @param appliedIndex the index of the last applied log entry
  */
 public record MemberState(String name, Life life, long memberId, long leaderId, long term, long appliedIndex) {
-    /** Whether a member runs. */
+    /** The lifecycle state of a member. */
     public enum Life {
-        /** It takes part in its cluster. */
+        /** The member is running and participates in its cluster. */
         RUNNING,
-        /** Its threads are held up. */
+        /** The member's threads are suspended. */
         PAUSED,
-        /** It was stopped or killed, or was never started. */
+        /** The member was stopped or killed, or has never been started. */
         STOPPED,
-        /** It ended by itself, because it could not go on; the log says why. */
+        /** The member stopped after a fatal error. Its log gives the cause. */
         FAILED
     }
 
-    /** Returns true when it leads, as far as it knows. */
+    /** Returns true if this member considers itself the leader. */
     public boolean leads() {
         return leaderId != 0 && leaderId == memberId;
     }

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says once, in one line, which option of java's is missing for the modules that use native code. */
+/** Logs a one-time warning with the JVM option to add if modules that use native code lack native access. */
 final class NativeAccess {
     private static final Logger LOG = LoggerFactory.getLogger(NativeAccess.class);
 
@@ -23,7 +23,7 @@ final class NativeAccess {
 
     private NativeAccess() {}
 
-    /** On a class path java warns by itself, and names the option. */
+    /** Checks named modules only. For code on the class path, the JVM prints its own warning with the option. */
     static synchronized void check() {
         if (told) {
             return;
@@ -35,7 +35,7 @@ final class NativeAccess {
         }
     }
 
-    /** Those of some modules that are there and have no native access, as java's option wants them. */
+    /** Returns the given modules that are present but lack native access, comma-separated for the JVM option. */
     static String missing(ModuleLayer layer, List<String> users) {
         return layer.modules().stream()
                 .filter(module -> users.contains(module.getName()) && !module.isNativeAccessEnabled())

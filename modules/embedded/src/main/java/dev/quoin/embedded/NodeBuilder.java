@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The description of nodes to be, as far as a server and a cluster have it in common. For one thread.
+ * The builder options that a server and a cluster have in common. Builders are not thread-safe.
  *
- * @param <B> the builder itself
+ * @param <B> the concrete builder type
  */
 public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     final List<String> flags = new ArrayList<>();
@@ -33,48 +33,48 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     abstract B self();
 
     /**
-     * Names the storage backend, {@code rocksdb} unless told otherwise. Of several names, each member takes the next in
-     * turn. A backend is found on the class path, or given by {@link #plugin}.
+     * Sets the storage backend. The default is {@code rocksdb}. Several names are assigned to the members round-robin.
+     * A backend must be on the class path or be added with {@link #plugin}.
      */
     public B backend(String... names) {
         backends = List.of(names);
         return self();
     }
 
-    /** Adds a plugin that need not be named in {@code META-INF/services}. Flags choose it, as on a command line. */
+    /** Adds a plugin, which need not be listed in {@code META-INF/services}. Select it with the usual flags. */
     public B plugin(Provider provider) {
         plugins.add(provider);
         return self();
     }
 
-    /** Lets clients and members talk over TLS. */
+    /** Enables TLS for client and peer connections. */
     public B tls(QuoinTls certificates) {
         tls = certificates;
         return self();
     }
 
     /**
-     * Switches users on, and adds one who may read and write all keys; the one named {@code root} may do everything. An
-     * empty password is for users whom a certificate names, or the token of a plugin.
+     * Enables authentication and adds a user who can read and write all keys. The user {@code root} has all
+     * permissions. Pass an empty password for a user who authenticates with a certificate or a plugin's token.
      */
     public B user(String name, String password) {
         users.put(name, password);
         return self();
     }
 
-    /** Keeps the data in a folder, where the next start finds it. Otherwise it goes when the nodes are closed. */
+    /** Stores the data in the given directory, where it persists. By default, data is deleted on close. */
     public B dataFolder(Path folder) {
         dataFolder = folder;
         return self();
     }
 
-    /** Adds flags, as on a command line: {@code --auto-compaction-retention=1}. They win over what was said here. */
+    /** Adds command-line flags, such as {@code --auto-compaction-retention=1}. They override other builder settings. */
     public B flags(String... more) {
         flags.addAll(List.of(more));
         return self();
     }
 
-    /** Sets how long a start may wait for the other members, a minute unless told otherwise. */
+    /** Sets how long a starting member waits for the other members. The default is one minute. */
     public B patience(Duration limit) {
         patience = limit;
         return self();

@@ -8,15 +8,15 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Free ports of this machine. They must be known before a node starts, because members tell each other and clients
- * where they are. No two nodes of this process get the same one.
+ * Allocates free local ports. Ports must be known before a node starts, because members advertise their URLs to peers
+ * and clients. A port is not allocated twice in this process until it is released.
  */
 final class Ports {
     private static final Set<Integer> GIVEN = new HashSet<>();
 
     private Ports() {}
 
-    /** Returns the port itself, or a free one for 0. */
+    /** Returns the given port, or allocates a free one if it is 0. */
     static synchronized int of(int wanted) {
         if (wanted != 0) {
             return wanted;
@@ -32,7 +32,7 @@ final class Ports {
         }
     }
 
-    /** The ports may be given to others. */
+    /** Makes the ports available for allocation again. */
     static synchronized void release(Set<Integer> ports) {
         GIVEN.removeAll(ports);
     }

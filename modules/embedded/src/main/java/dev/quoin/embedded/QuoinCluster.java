@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Members of one cluster in this process, each with its own address and data. A process may have any number of
+ * A cluster whose members run in this process, each with its own address and data. A process can run any number of
  * clusters.
  *
  * <pre>{@code
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * }
  * }</pre>
  *
- * <p>Safe for use by any thread.
+ * <p>This class is thread-safe.
  */
 public final class QuoinCluster implements AutoCloseable {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
@@ -42,12 +42,12 @@ public final class QuoinCluster implements AutoCloseable {
         this.whenClosed = whenClosed;
     }
 
-    /** Describes a cluster; of three members, unless it is told otherwise. */
+    /** Returns a builder for a cluster, which has three members by default. */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** The description of a cluster. */
+    /** Builds a cluster. */
     public static final class Builder extends NodeBuilder<Builder> {
         private String name = "quoin";
         private String prefix = "m";
@@ -70,25 +70,25 @@ public final class QuoinCluster implements AutoCloseable {
             return this;
         }
 
-        /** Sets the token that tells clusters apart. */
+        /** Sets the cluster's name, which is its initial cluster token. */
         public Builder name(String token) {
             name = token;
             return this;
         }
 
-        /** Sets how the members' names begin, {@code m} unless told otherwise. Their number follows, from 1 on. */
+        /** Sets the prefix of the member names. The default is {@code m}. Members are numbered from 1. */
         public Builder memberPrefix(String beginning) {
             prefix = beginning;
             return this;
         }
 
-        /** Sets the members' ports for clients, in their order; those that are not named or 0 are free ones. */
+        /** Sets the client ports in member order. A member whose port is omitted or 0 gets a free port. */
         public Builder clientPorts(Integer... ports) {
             clientPorts = List.of(ports);
             return this;
         }
 
-        /** Makes the cluster, which does not run yet. */
+        /** Creates the cluster without starting it. */
         public QuoinCluster build() {
             DataFolder folder = DataFolder.of(dataFolder);
             List<Integer> ports = new ArrayList<>();
@@ -108,9 +108,9 @@ public final class QuoinCluster implements AutoCloseable {
         }
 
         /**
-         * Makes the cluster and starts it.
+         * Creates and starts the cluster.
          *
-         * @throws QuoinException when it does not start
+         * @throws QuoinException if the cluster fails to start
          */
         public QuoinCluster start() {
             QuoinCluster cluster = build();
@@ -124,27 +124,27 @@ public final class QuoinCluster implements AutoCloseable {
     }
 
     /**
-     * Starts all members that do not run, and returns when they serve clients.
+     * Starts all members that are not running, and waits until they serve clients.
      *
-     * @throws QuoinException when one does not start
+     * @throws QuoinException if a member fails to start
      */
     public QuoinCluster start() {
         forAll(QuoinServer::start);
         return this;
     }
 
-    /** Stops all members in order. */
+    /** Stops all members gracefully. */
     public void stop() {
         forAll(QuoinServer::stop);
     }
 
-    /** Stops all members, and starts them with the same addresses and data. */
+    /** Stops all members and starts them again with the same addresses and data. */
     public void restart() {
         stop();
         start();
     }
 
-    /** All at once: a member serves only when a majority runs. */
+    /** Runs a step on all members concurrently, because a member serves only after a majority is running. */
     private void forAll(Consumer<QuoinServer> step) {
         List<CompletableFuture<Void>> steps = members.stream()
                 .map(member -> CompletableFuture.runAsync(
@@ -161,53 +161,53 @@ public final class QuoinCluster implements AutoCloseable {
         }
     }
 
-    /** Returns the token that tells it from other clusters. */
+    /** Returns the cluster's name, which is its initial cluster token. */
     public String name() {
         return name;
     }
 
-    /** Returns the members in their order, running or not. */
+    /** Returns all members in order, including those that are not running. */
     public List<QuoinServer> members() {
         return members;
     }
 
-    /** Returns a member by its place, from 0 on. */
+    /** Returns the member at the given zero-based index. */
     public QuoinServer member(int place) {
         return members.get(place);
     }
 
-    /** Returns the members' URLs for clients. */
+    /** Returns the members' client URLs. */
     public List<URI> endpoints() {
         return members.stream().map(QuoinServer::clientUrl).toList();
     }
 
-    /** Returns the members' URLs for each other. */
+    /** Returns the members' peer URLs. */
     public List<URI> peerEndpoints() {
         return members.stream()
                 .map(member -> Objects.requireNonNull(member.peerUrl()))
                 .toList();
     }
 
-    /** Returns how all members are now. */
+    /** Returns the current state of each member. */
     public List<MemberState> states() {
         return members.stream().map(QuoinServer::state).toList();
     }
 
     /**
-     * Returns the member that leads, and waits for an election that is under way. Of two that take themselves for the
-     * leader, the one of the later term is right.
+     * Returns the leader, waiting for an election if necessary. If two members both consider themselves the leader,
+     * returns the one with the higher term.
      *
-     * @throws QuoinException when nobody leads in time
+     * @throws QuoinException if no leader is elected in time
      */
     public QuoinServer leader() {
         return leaderBeside();
     }
 
     /**
-     * Returns the leader among all members but some, and waits until it is one of them. A member that is cut off takes
-     * itself for the leader for a while.
+     * Waits until a member other than the given ones is the leader, and returns it. Use this after a partition, because
+     * an isolated leader still considers itself the leader for a while.
      *
-     * @throws QuoinException when nobody else leads in time
+     * @throws QuoinException if no other member becomes the leader in time
      */
     public QuoinServer leaderBeside(QuoinServer... others) {
         List<QuoinServer> candidates = new ArrayList<>(members);
@@ -232,10 +232,10 @@ public final class QuoinCluster implements AutoCloseable {
     }
 
     /**
-     * Takes the leader away by killing it, and waits until another member leads.
+     * Kills the leader and waits until another member takes over.
      *
-     * @return the member that was killed, to be started again
-     * @throws IllegalStateException for fewer than three members, of which none could take over
+     * @return the killed member, which can be started again
+     * @throws IllegalStateException if the cluster has fewer than three members, so that none could take over
      */
     public QuoinServer killLeader() {
         if (members.size() < 3) {
@@ -248,7 +248,7 @@ public final class QuoinCluster implements AutoCloseable {
         return leader;
     }
 
-    /** Cuts members off from all others. Among themselves they still talk, and clients reach everybody. */
+    /** Partitions the given members from the rest. They still reach each other, and clients reach all members. */
     public void isolate(QuoinServer... side) {
         List<QuoinServer> cut = List.of(side);
         List<QuoinServer> rest = new ArrayList<>(members);
@@ -261,7 +261,7 @@ public final class QuoinCluster implements AutoCloseable {
         }
     }
 
-    /** Ends all partitions, pauses and slow disks. Members that do not run stay as they are. */
+    /** Removes all partitions, pauses and disk delays. Stopped members stay stopped. */
     public void heal() {
         for (QuoinServer member : members) {
             member.reconnect();
@@ -270,7 +270,7 @@ public final class QuoinCluster implements AutoCloseable {
         }
     }
 
-    /** Stops all members for good. Data that no folder was named for is removed. */
+    /** Stops all members permanently, and deletes their data unless a data directory was set. */
     @Override
     public void close() {
         if (!closed.getAndSet(true)) {

@@ -1,6 +1,6 @@
 package dev.quoin.embedded;
 
-/** A node could not be started or asked. The message is one line, which says what to do where that is known. */
+/** Thrown if a node fails to start or a request to it fails. The one-line message includes a remedy if one is known. */
 public final class QuoinException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

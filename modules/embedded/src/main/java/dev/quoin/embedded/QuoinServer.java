@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node in this process, alone or as a member of a {@link QuoinCluster}. It can be stopped, killed and started again
- * any number of times, and keeps its address and its data.
+ * A node that runs in this process, either standalone or as a member of a {@link QuoinCluster}. It can be stopped,
+ * killed and restarted any number of times, and keeps its address and data.
  *
  * <pre>{@code
  * try (QuoinServer server = QuoinServer.builder().start()) {
@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Safe for use by any thread. Methods that start and end it wait until that is done.
+ * <p>This class is thread-safe. Methods that start or stop the node block until they are done.
  */
 public final class QuoinServer implements AutoCloseable {
-    /** The plugins that a node takes where its flags name none. */
+    /** The plugins to use unless the flags select others. */
     private static final Map<String, String> DEFAULTS =
             Map.of("backend", "rocksdb", "consensus", "raft", "transport", "grpc,http", "peer-transport", "grpc");
 
@@ -43,12 +43,12 @@ public final class QuoinServer implements AutoCloseable {
         this.faults = new Faults(plan.name(), this::failed);
     }
 
-    /** Describes a node that is alone. */
+    /** Returns a builder for a standalone node. */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** The description of a node that is alone. */
+    /** Builds a standalone node. */
     public static final class Builder extends NodeBuilder<Builder> {
         private int clientPort;
 
@@ -59,13 +59,13 @@ public final class QuoinServer implements AutoCloseable {
             return this;
         }
 
-        /** Sets the port for clients; 0, the default, takes a free one. */
+        /** Sets the client port. The default, 0, selects a free port. */
         public Builder clientPort(int port) {
             clientPort = port;
             return this;
         }
 
-        /** Makes the node, which does not run yet. */
+        /** Creates the node without starting it. */
         public QuoinServer build() {
             DataFolder folder = DataFolder.of(dataFolder);
             int port = Ports.of(clientPort);
@@ -76,9 +76,9 @@ public final class QuoinServer implements AutoCloseable {
         }
 
         /**
-         * Makes the node and starts it.
+         * Creates and starts the node.
          *
-         * @throws QuoinException when it does not start
+         * @throws QuoinException if the node fails to start
          */
         public QuoinServer start() {
             QuoinServer server = build();
@@ -92,9 +92,9 @@ public final class QuoinServer implements AutoCloseable {
     }
 
     /**
-     * Starts the node, and returns when it serves clients. One that runs goes on.
+     * Starts the node and waits until it serves clients. Does nothing if it is already running.
      *
-     * @throws QuoinException when it does not start
+     * @throws QuoinException if the node fails to start
      */
     public synchronized QuoinServer start() {
         if (closed) {
@@ -127,7 +127,7 @@ public final class QuoinServer implements AutoCloseable {
         }
     }
 
-    /** Ends the node in order: it hands its leadership over and answers the calls under way. */
+    /** Stops the node gracefully: it transfers leadership and completes in-flight requests. */
     public synchronized void stop() {
         EmbeddedNode running = takeOut();
         if (running != null) {
@@ -136,8 +136,8 @@ public final class QuoinServer implements AutoCloseable {
     }
 
     /**
-     * Ends the node without a word to clients and other members, who have to notice. What it has acknowledged is on the
-     * disk, as after the death of a process.
+     * Stops the node abruptly, without notifying clients or other members. As after a process crash, all acknowledged
+     * writes are on disk.
      */
     public synchronized void kill() {
         EmbeddedNode running = takeOut();
@@ -147,52 +147,52 @@ public final class QuoinServer implements AutoCloseable {
     }
 
     private @Nullable EmbeddedNode takeOut() {
-        // Threads that are held up could not end.
+        // Paused threads could not terminate.
         faults.resume();
         EmbeddedNode running = node;
         node = null;
         return running;
     }
 
-    /** Stops the node, and starts it with the same address and data. */
+    /** Stops the node and starts it again with the same address and data. */
     public synchronized void restart() {
         stop();
         start();
     }
 
-    /** The node's own threads find that it cannot go on; they cannot wait for their own end. */
+    /** Handles a fatal error. The caller is one of the node's threads, so another thread must wait for them to end. */
     private void failed() {
         failed = true;
         Thread.ofPlatform().name("quoin-end-" + plan.name()).daemon().start(this::kill);
     }
 
     /**
-     * Holds the node's threads up, as a stopped process or a long collection does it. Clients stay connected, and get
-     * no answer.
+     * Suspends the node's threads, to simulate a stopped process or a long GC pause. Clients stay connected but receive
+     * no responses.
      */
     public void pause() {
         faults.pause();
     }
 
-    /** Lets a paused node go on. */
+    /** Resumes a paused node. */
     public void resume() {
         faults.resume();
     }
 
     /**
-     * Cuts the node off from all other members. Its clients still reach it. {@link QuoinCluster#isolate} keeps some of
-     * the members together.
+     * Partitions the node from all other members. Clients can still reach it. To partition a group of members, use
+     * {@link QuoinCluster#isolate}.
      */
     public void cutOff() {
         faults.cutAll();
     }
 
-    /** Ends {@link #cutOff}. */
+    /** Ends the partition that {@link #cutOff} created. */
     public void reconnect() {
         faults.heal();
     }
 
-    /** Makes every sync of the consensus log take so much longer, until this is called with zero. */
+    /** Adds the given delay to every sync of the consensus log. Pass zero to remove the delay. */
     public void slowDisk(Duration more) {
         faults.slowDisk(more);
     }
@@ -201,27 +201,27 @@ public final class QuoinServer implements AutoCloseable {
         return faults;
     }
 
-    /** Returns its name. */
+    /** Returns the node's name. */
     public String name() {
         return plan.name();
     }
 
-    /** Returns the URL for clients. It stays the same when the node is started again. */
+    /** Returns the client URL, which stays the same across restarts. */
     public URI clientUrl() {
         return plan.clientUrl();
     }
 
-    /** Returns the URL for other members, or null for a node that is alone. */
+    /** Returns the peer URL, or null for a standalone node. */
     public @Nullable URI peerUrl() {
         return plan.peerUrl();
     }
 
-    /** Returns the folder with its data. */
+    /** Returns the data directory. */
     public Path dataFolder() {
         return plan.folder();
     }
 
-    /** Returns how it is now, also while it is being started or ended. */
+    /** Returns the current state. This method does not block while the node is starting or stopping. */
     public MemberState state() {
         EmbeddedNode running = node;
         if (running == null) {
@@ -237,7 +237,7 @@ public final class QuoinServer implements AutoCloseable {
                 status.appliedIndex());
     }
 
-    /** Stops the node for good. Data that no folder was named for is removed. */
+    /** Stops the node permanently, and deletes its data unless a data directory was set. */
     @Override
     public synchronized void close() {
         if (!closed) {

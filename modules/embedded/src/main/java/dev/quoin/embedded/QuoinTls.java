@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Certificates for the listeners of nodes, as files in PEM. They are read again when they change.
+ * The PEM files for a node's TLS listeners. They are reloaded when they change.
  *
- * @param certificate shown to clients and to other members; it names {@code 127.0.0.1} and {@code localhost}
- * @param key its private key
- * @param authority vouches for the certificates of members, and of clients where they must have one
- * @param clientCertificates whether clients must show a certificate; its common name is then the user
+ * @param certificate the certificate presented to clients and peers, valid for {@code 127.0.0.1} and {@code localhost}
+ * @param key the certificate's private key
+ * @param authority the CA certificate that verifies peers, and clients if they must present a certificate
+ * @param clientCertificates whether clients must present a certificate, whose common name is then the user name
  */
 public record QuoinTls(Path certificate, Path key, Path authority, boolean clientCertificates) {
-    /** Certificates for nodes whose clients need none. */
+    /** Creates a configuration that does not require client certificates. */
     public QuoinTls(Path certificate, Path key, Path authority) {
         this(certificate, key, authority, false);
     }

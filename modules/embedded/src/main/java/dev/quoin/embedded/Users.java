@@ -16,11 +16,11 @@ import dev.quoin.protocol.rpc.AuthUserAddRequest;
 import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
 import java.util.Map;
 
-/** Switches users on in a new cluster: {@code root}, who may do everything, and those who may use all keys. */
+/** Enables authentication in a new cluster. It creates {@code root}, and users who can read and write all keys. */
 final class Users {
     private static final String ROOT = "root";
     private static final String ALL_KEYS = "all-keys";
-    /** As both ends of a range it stands for all keys. */
+    /** A range with this key as both start and end covers all keys. */
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private final LocalCalls calls;
@@ -30,9 +30,10 @@ final class Users {
     }
 
     /**
-     * Does nothing where users are switched on already.
+     * Creates the users and enables authentication, unless it is already enabled.
      *
-     * @param passwords by name; an empty one for a user whom a certificate or a provider's token names
+     * @param passwords the passwords by user name; empty for a user who authenticates with a certificate or a
+     *     provider's token
      */
     static void create(ApiHandler api, Map<String, String> passwords) {
         try (LocalCalls calls = new LocalCalls(api)) {
@@ -95,7 +96,7 @@ final class Users {
                         .build());
     }
 
-    /** A start that broke off may have left some of it. */
+    /** Sends a request and ignores "already exists", because an interrupted start may have done part of the setup. */
     private void ensure(EtcdMethods method, MessageLite request) {
         try {
             calls.ask(method, request.toByteArray());

@@ -1,7 +1,7 @@
 /**
- * Nodes in the process of another program: {@link dev.quoin.embedded.QuoinServer} is one, and
- * {@link dev.quoin.embedded.QuoinCluster} some that belong together. They install no signal handler, never end the
- * process, and log to the program's SLF4J.
+ * Runs Quoin inside another application. {@link dev.quoin.embedded.QuoinServer} is a single node, and
+ * {@link dev.quoin.embedded.QuoinCluster} is a cluster of them. Embedded nodes install no signal handlers, never exit
+ * the process, and log through the application's SLF4J.
  */
 @NullMarked
 package dev.quoin.embedded;

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A client that speaks JSON, which needs no library. */
+/** A test client for the JSON API, which needs no client library. */
 final class Asking {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern VALUE = Pattern.compile("\"value\":\\s*\"([^\"]*)\"");
@@ -27,7 +27,7 @@ final class Asking {
         this.client = client;
     }
 
-    /** The status and the body of the answer. */
+    /** Sends a POST request and returns the response. */
     HttpResponse<String> post(URI node, String path, String body, String... headers)
             throws IOException, InterruptedException {
         return client.send(request(node, path, body, headers), HttpResponse.BodyHandlers.ofString());
@@ -40,14 +40,14 @@ final class Asking {
         return (headers.length == 0 ? request : request.headers(headers)).build();
     }
 
-    /** Asks for a key, and does not wait. */
+    /** Starts an asynchronous read of a key. */
     CompletableFuture<HttpResponse<String>> begin(URI node, String key) {
         return client.sendAsync(
                 request(node, "/v3/kv/range", "{\"key\":\"" + base64(key) + "\"}"),
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    /** Asks for a key until it has a value. */
+    /** Polls a key until it has the given value. */
     void await(URI node, String key, String value) throws IOException, InterruptedException {
         while (!get(node, key).equals(value)) {
             Thread.onSpinWait();
@@ -59,7 +59,7 @@ final class Asking {
                 .statusCode();
     }
 
-    /** The value of a key; empty where there is none. */
+    /** Returns the value of a key, or an empty string if the key does not exist. */
     String get(URI node, String key) throws IOException, InterruptedException {
         String answer =
                 post(node, "/v3/kv/range", "{\"key\":\"" + base64(key) + "\"}").body();

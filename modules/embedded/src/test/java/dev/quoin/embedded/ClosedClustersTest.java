@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Clusters that were closed leave nothing in the process: no thread, open file, port, folder or object.
- * {@code -Dquoin.embedded.clusters=50} closes so many. Time limits only end a test that hangs.
+ * Tests that closed clusters leak no threads, open files, ports, directories or objects. Set the number of clusters
+ * with {@code -Dquoin.embedded.clusters=50}. The timeouts only guard against hangs.
  */
 @Timeout(600)
 class ClosedClustersTest {
@@ -32,8 +32,8 @@ class ClosedClustersTest {
     private final List<WeakReference<QuoinServer>> members = new ArrayList<>();
 
     @Test
-    void leaveNothingBehind() throws Exception {
-        // Libraries keep what their first use has started.
+    void closedClustersLeakNoResources() throws Exception {
+        // Warm up first, because libraries keep the resources that they allocate on first use.
         useAndClose();
         awaitCollection();
         List<Object> before = held();
@@ -49,7 +49,7 @@ class ClosedClustersTest {
         assertThat(left).as("sockets here: %s", sockets(left)).isEmpty();
     }
 
-    /** Returns the lines of Linux about the sockets among them: addresses and states. */
+    /** Returns the entries in {@code /proc/self/net} for the leaked sockets, with their addresses and states. */
     private static List<String> sockets(List<Object> left) throws IOException {
         List<String> known = new ArrayList<>();
         for (String kind : List.of("tcp", "tcp6", "udp", "unix")) {
@@ -86,7 +86,10 @@ class ClosedClustersTest {
         }
     }
 
-    /** A reference to any part of a node holds its member too, through the faults that it can be given. */
+    /**
+     * Waits until all members are garbage collected. Every part of a node references its member through the fault
+     * injector, so a leak of any part is detected.
+     */
     private void awaitCollection() {
         while (members.stream().anyMatch(member -> member.get() != null)) {
             System.gc();
@@ -100,7 +103,7 @@ class ClosedClustersTest {
         return left;
     }
 
-    /** The threads and open files of this process. Java opens a jar when it needs the first class of it. */
+    /** Returns the threads and open files of this process, except jars, which the JVM opens lazily. */
     private static List<Object> held() throws IOException {
         List<Object> held = new ArrayList<>(Thread.getAllStackTraces().keySet());
         try (DirectoryStream<Path> files = Files.newDirectoryStream(OPEN_FILES)) {
@@ -108,7 +111,7 @@ class ClosedClustersTest {
                 try {
                     held.add(Files.readSymbolicLink(file).toString());
                 } catch (NoSuchFileException e) {
-                    // It was closed since the list was made.
+                    // The file was closed after the directory was listed.
                 }
             }
         }

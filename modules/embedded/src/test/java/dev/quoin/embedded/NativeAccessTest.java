@@ -15,16 +15,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NativeAccessTest {
-    /** Java itself has native access where it needs it: java.base does, java.xml does not. */
+    /** The JDK's modules have native access only if they need it: java.base has it, and java.xml does not. */
     @Test
-    void modulesWithoutNativeAccessAreNamed() {
+    void listsModulesWithoutNativeAccess() {
         List<String> users = List.of("java.xml", "java.base", "not.there");
         assertThat(NativeAccess.missing(ModuleLayer.boot(), users)).isEqualTo("java.xml");
     }
 
-    /** A backend reports it as a library that cannot be loaded, for which another backend would be the advice. */
+    /** A backend reports denied native access as a load failure, which must not produce advice to switch backends. */
     @Test
-    void aRefusalByJavaNamesItsOption() {
+    void suggestsJvmOptionIfNativeAccessIsDenied() {
         QuoinServer.Builder refused =
                 QuoinServer.builder().plugin(new Refused()).backend("refused");
         assertThatThrownBy(refused::start)

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member's data goes from one consensus engine to another, and back. */
+/** Tests migrating a member's data to another consensus engine and back. */
 @Timeout(300)
 class OtherEngineTest {
     private static final String[] ON_LOG = {"--consensus=shared-log", "--log=memory-log", "--memory-log-name=moved"};
@@ -26,7 +26,7 @@ class OtherEngineTest {
     Path folder;
 
     @Test
-    void aMemberKeepsItsKeysAndItsRevision() throws Exception {
+    void engineMigrationPreservesKeysAndRevision() throws Exception {
         write("raft", "1");
         assertThat(migrate("raft", "shared", "shared-log")).contains("its log begins with the state at entry ");
         write("shared", "2", ON_LOG);

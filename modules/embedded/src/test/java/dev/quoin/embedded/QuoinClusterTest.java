@@ -9,13 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Time limits only end a test that hangs. */
+/** Tests embedded clusters and fault injection. The timeout only guards against hangs. */
 @Timeout(300)
 class QuoinClusterTest {
     private final Asking client = new Asking();
 
     @Test
-    void membersOnDifferentBackendsAgreeWhoeverFails() throws Exception {
+    void mixedBackendsStayConsistentAfterLeaderLossAndRestart() throws Exception {
         try (QuoinCluster cluster =
                 QuoinCluster.builder().backend("rocksdb", "lmdb", "mapdb").start()) {
             assertThat(cluster.endpoints()).hasSize(3).doesNotHaveDuplicates();
@@ -32,9 +32,9 @@ class QuoinClusterTest {
         }
     }
 
-    /** Also shows that two clusters do not mind each other. */
+    /** Also checks that two clusters in one process do not interfere with each other. */
     @Test
-    void aLeaderThatIsCutOffIsReplacedAndComesBack() throws Exception {
+    void isolatedLeaderIsReplacedAndRejoins() throws Exception {
         try (QuoinCluster other = QuoinCluster.builder().members(1).start();
                 QuoinCluster cluster = QuoinCluster.builder().start()) {
             QuoinServer cutOff = cluster.leader();
@@ -49,7 +49,7 @@ class QuoinClusterTest {
     }
 
     @Test
-    void aPausedNodeAnswersOnceItGoesOn() throws Exception {
+    void pausedNodeRespondsAfterResume() throws Exception {
         try (QuoinServer server = QuoinServer.builder().start()) {
             client.put(server.clientUrl(), "k", "v");
             server.pause();
@@ -62,7 +62,7 @@ class QuoinClusterTest {
     }
 
     @Test
-    void aSlowDiskHoldsWritesUp() throws Exception {
+    void slowDiskDelaysWrites() throws Exception {
         try (QuoinServer server = QuoinServer.builder().start()) {
             client.put(server.clientUrl(), "k", "v");
             server.slowDisk(Duration.ofMillis(400));

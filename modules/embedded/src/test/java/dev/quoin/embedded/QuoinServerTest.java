@@ -18,14 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Time limits only end a test that hangs. */
+/** Tests a standalone embedded node. The timeout only guards against hangs. */
 @Timeout(300)
 class QuoinServerTest {
     private final Asking client = new Asking();
 
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
-    void keepsItsAddressAndItsDataThroughEveryEnd(String backend) throws Exception {
+    void keepsAddressAndDataAcrossRestartAndKill(String backend) throws Exception {
         try (QuoinServer server = QuoinServer.builder().backend(backend).start()) {
             URI url = server.clientUrl();
             assertThat(client.put(url, "k", "1")).isEqualTo(200);
@@ -41,7 +41,7 @@ class QuoinServerTest {
     }
 
     @Test
-    void dataGoesWithItUnlessAFolderWasNamed(@TempDir Path folder) throws Exception {
+    void deletesDataOnCloseUnlessDirectoryWasSet(@TempDir Path folder) throws Exception {
         QuoinServer temporary = QuoinServer.builder().start();
         temporary.close();
         temporary.close();
@@ -58,7 +58,7 @@ class QuoinServerTest {
     }
 
     @Test
-    void aPortThatIsTakenAndAFolderThatIsInUseAreToldOf() throws Exception {
+    void startupErrorsIncludeAdvice() throws Exception {
         try (ServerSocket taken = new ServerSocket(0);
                 QuoinServer running = QuoinServer.builder().start()) {
             int port = taken.getLocalPort();
@@ -80,7 +80,7 @@ class QuoinServerTest {
     }
 
     @Test
-    void usersNeedTheirPassword() throws Exception {
+    void requiresAuthenticationIfUsersAreConfigured() throws Exception {
         try (QuoinServer server = QuoinServer.builder().user("alice", "secret").start()) {
             URI url = server.clientUrl();
             assertThat(client.put(url, "k", "v")).isNotEqualTo(200);
@@ -97,7 +97,7 @@ class QuoinServerTest {
     }
 
     @Test
-    void clientsMayTalkOverTls(@TempDir Path folder) throws Exception {
+    void servesClientsOverTls(@TempDir Path folder) throws Exception {
         Authority authority = Authority.named("test");
         Path trusted = Files.writeString(folder.resolve("ca.crt"), authority.pem());
         authority.certificate("node").hosts("127.0.0.1", "localhost").issue().write(folder, "node");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole nodes on a log that is kept outside of them. Time limits only end a test that hangs. */
+/** Tests complete nodes on an external shared log. The timeout only guards against hangs. */
 @Timeout(300)
 class SharedLogClusterTest {
     private final Asking client = new Asking();
@@ -21,7 +21,7 @@ class SharedLogClusterTest {
     }
 
     @Test
-    void everyMemberWritesAndSeesWhatOthersWrote() throws Exception {
+    void writesThroughAnyMemberAreVisibleOnAll() throws Exception {
         try (QuoinCluster cluster = onLog("three").start()) {
             int round = 0;
             for (URI writer : cluster.endpoints()) {
@@ -36,9 +36,9 @@ class SharedLogClusterTest {
         }
     }
 
-    /** No vote is held before the others go on, and one member is enough. */
+    /** A shared log needs no vote or quorum among the members, so a single member can continue. */
     @Test
-    void oneMemberOfThreeGoesOnAlone() throws Exception {
+    void oneOfThreeMembersStaysAvailable() throws Exception {
         try (QuoinCluster cluster = onLog("one-left").start()) {
             client.put(cluster.member(0).clientUrl(), "k", "1");
             QuoinServer last = cluster.leaderBeside();
@@ -61,7 +61,7 @@ class SharedLogClusterTest {
     }
 
     @Test
-    void theWholeClusterComesBackOnALogInFiles(@TempDir Path folder) throws Exception {
+    void recoversFromFileLogAfterAllMembersAreKilled(@TempDir Path folder) throws Exception {
         QuoinCluster.Builder onFiles = QuoinCluster.builder()
                 .flags("--consensus=shared-log", "--log=folder", "--folder-path=" + folder.resolve("log"));
         try (QuoinCluster cluster = onFiles.start()) {

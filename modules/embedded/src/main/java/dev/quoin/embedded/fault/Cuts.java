@@ -3,7 +3,7 @@ package dev.quoin.embedded.fault;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The members that a member is cut off from. Safe for use by any thread. */
+/** The members that one member is partitioned from. This class is thread-safe. */
 final class Cuts {
     private final Set<Long> members = ConcurrentHashMap.newKeySet();
     private volatile boolean all;

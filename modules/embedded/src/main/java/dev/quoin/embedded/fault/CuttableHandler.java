@@ -5,7 +5,7 @@ import dev.quoin.api.peer.PeerHandler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Lets nothing in from members that this one is cut off from. */
+/** Drops incoming traffic from members that this member is partitioned from. */
 record CuttableHandler(PeerHandler handler, Cuts cuts) implements PeerHandler {
     @Override
     public void received(long from, byte[] message) {
@@ -56,7 +56,10 @@ record CuttableHandler(PeerHandler handler, Cuts cuts) implements PeerHandler {
         }
     }
 
-    /** Nobody knows who asks. One who is cut off from this member alone does not ask it. */
+    /**
+     * Rejects the call only if this member is fully isolated, because the caller's identity is unknown. In a partial
+     * partition, the caller's own transport blocks the call.
+     */
     @Override
     public void called(String method, byte[] request, Completion<byte[]> answer) {
         if (cuts.fromAll()) {

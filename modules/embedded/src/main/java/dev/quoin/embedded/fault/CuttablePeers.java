@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Links that can be cut. Connections stay, but nothing comes through, as where a router drops packets. Both sides of a
- * link have to cut it.
+ * A peer transport that simulates partitions. Connections stay open but carry nothing, as if a router dropped the
+ * packets. A link must be cut at both ends.
  */
 final class CuttablePeers implements PeerTransport {
     private final PeerTransport transport;

@@ -8,8 +8,8 @@ import dev.quoin.distribution.node.Embedding;
 import java.time.Duration;
 
 /**
- * The surroundings of one member, in which things can be made to fail. They outlive the member's restarts. Safe for use
- * by any thread.
+ * Injects faults into one member by wrapping its host, disk, peer transport and API. Faults persist across restarts of
+ * the member. This class is thread-safe.
  */
 public final class Faults implements Embedding {
     private final Gate gate = new Gate();
@@ -19,47 +19,47 @@ public final class Faults implements Embedding {
     private volatile long syncNanos;
 
     /**
-     * No faults yet.
+     * Creates an injector with no active faults.
      *
-     * @param member the name of the member
-     * @param onFailure runs when the member cannot go on, on a thread that it may block for a moment only
+     * @param member the member's name
+     * @param onFailure called if the member has a fatal error; it may block only briefly
      */
     public Faults(String member, Runnable onFailure) {
         this.member = member;
         this.onFailure = onFailure;
     }
 
-    /** Holds all threads of the member up, at their next task. */
+    /** Suspends each of the member's threads before its next task. */
     public void pause() {
         gate.shut();
     }
 
-    /** Lets them go on. */
+    /** Resumes the member's threads. */
     public void resume() {
         gate.open();
     }
 
-    /** Whether they are held up. */
+    /** Returns true if the member is paused. */
     public boolean isPaused() {
         return gate.isShut();
     }
 
-    /** Lets nothing through between this member and another, as far as this one can. */
+    /** Blocks traffic to and from the given member, at this member's end of the link. */
     public void cut(long member) {
         cuts.cut(member);
     }
 
-    /** Lets nothing through between this member and any other. */
+    /** Blocks traffic to and from all other members. */
     public void cutAll() {
         cuts.cutAll();
     }
 
-    /** Lets everything through. */
+    /** Unblocks all traffic. */
     public void heal() {
         cuts.heal();
     }
 
-    /** Makes each sync of the consensus log take so much longer. */
+    /** Adds the given delay to every sync of the consensus log. */
     public void slowDisk(Duration more) {
         syncNanos = more.toNanos();
     }

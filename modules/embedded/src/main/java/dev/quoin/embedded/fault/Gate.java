@@ -3,7 +3,7 @@ package dev.quoin.embedded.fault;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Holds threads up while it is shut. Safe for use by any thread. */
+/** Blocks threads while it is shut. This class is thread-safe. */
 final class Gate {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition opened = lock.newCondition();
@@ -27,7 +27,7 @@ final class Gate {
         return shut;
     }
 
-    /** Returns once the gate is open. */
+    /** Blocks until the gate is open. */
     void pass() {
         if (!shut) {
             return;

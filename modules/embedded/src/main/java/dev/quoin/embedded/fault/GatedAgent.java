@@ -3,7 +3,7 @@ package dev.quoin.embedded.fault;
 import dev.quoin.api.host.Agent;
 import java.util.function.BooleanSupplier;
 
-/** An agent that runs nothing while its gate is shut. It goes on taking tasks until its inbox is full. */
+/** An agent that runs no tasks while its gate is shut. It still accepts tasks until its inbox is full. */
 record GatedAgent(Agent agent, Gate gate) implements Agent {
     @Override
     public String name() {

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Methods that begin nothing while a gate is shut: the event loops wait there, as those of a stopped process. */
+/** Blocks new API calls while a gate is shut. The event loops wait at the gate, as if the process were stopped. */
 final class GatedApi implements ApiHandler {
     private final Map<String, ApiMethod> methods;
 

@@ -9,9 +9,9 @@ import dev.quoin.api.host.Meters;
 import java.util.random.RandomGenerator;
 
 /**
- * A host whose agents can be held up, as a stopped process or a long collection does it.
+ * A host whose agents can be suspended, to simulate a stopped process or a long GC pause.
  *
- * @param member stands in the names of its threads, since a process may have several members
+ * @param member the prefix for thread names, since one process can run several members
  */
 record GatedHost(Host host, Gate gate, String member) implements Host {
     @Override

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
-/** Files whose syncs take a while longer. */
+/** A disk that adds a delay to each sync. */
 record SlowDisk(Disk disk, LongSupplier nanos) implements Disk {
     @Override
     public DiskFile open(Path file) throws IOException {

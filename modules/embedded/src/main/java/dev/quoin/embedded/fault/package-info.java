@@ -1,4 +1,4 @@
-/** What may go wrong around a node, between it and its threads, files and links. */
+/** Fault injection for a node's threads, disk and peer connections. */
 @NullMarked
 package dev.quoin.embedded.fault;
 
