@@ -1,4 +1,4 @@
-/** Clusters for JUnit tests, and the launcher that conformance kits start nodes with. */
+/** Clusters for JUnit tests, and the node launcher for the conformance kits. */
 module dev.quoin.junit {
     requires static ch.qos.logback.classic;
     requires static ch.qos.logback.core;

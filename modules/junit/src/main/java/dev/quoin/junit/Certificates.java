@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** An authority that is made for the tests of a process, and the files of a certificate for its nodes. */
+/** Generates a test CA and a node certificate, once per process. */
 final class Certificates {
     private static final Certificates OF_THIS_PROCESS = new Certificates();
 
@@ -25,7 +25,7 @@ final class Certificates {
                     .write(folder, "node");
             tls = new QuoinTls(folder.resolve("node.crt"), folder.resolve("node.key"), trusted);
             for (Path file : new Path[] {folder, trusted, tls.certificate(), tls.key()}) {
-                // The folder comes first, because what is named last goes first.
+                // Register the directory first, because files are deleted in reverse order of registration.
                 file.toFile().deleteOnExit();
             }
         } catch (IOException e) {

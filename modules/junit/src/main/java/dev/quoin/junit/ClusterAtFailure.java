@@ -5,14 +5,14 @@ import dev.quoin.junit.log.LastLines;
 import java.util.stream.Collectors;
 
 /**
- * How the cluster was when a test failed, and what it has logged. It is added to the failure, because every runner
- * shows that.
+ * The cluster's state and recent log lines at the time of a test failure. It is attached to the failure as a suppressed
+ * exception, which every test runner displays.
  */
 final class ClusterAtFailure extends Exception {
     private static final long serialVersionUID = 1L;
 
     private ClusterAtFailure(String message) {
-        // Where it was made tells nobody anything.
+        // The stack trace would be of no use, so omit it.
         super(message, null, false, false);
     }
 

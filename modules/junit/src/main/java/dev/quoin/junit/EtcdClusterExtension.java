@@ -24,19 +24,21 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives tests a cluster in their own process. Name and accessors are those of jetcd's extension, so that a test which
- * has that one changes its import.
+ * A JUnit extension that runs a cluster in the test's process. Its name and accessors match those of jetcd's extension,
+ * so a test that uses jetcd's only needs to change the import.
  *
  * <pre>{@code
  * @RegisterExtension
  * static final EtcdClusterExtension cluster = EtcdClusterExtension.builder().withNodes(3).build();
  * }</pre>
  *
- * <p>A static field has one cluster for all tests of a class, any other field one for each test, and
- * {@link Builder#forTheRun} one for all classes. Before the next test of a cluster, its faults are mended and members
- * that were stopped are started. With one cluster, a test may take the {@link QuoinCluster}, its first
- * {@link QuoinServer}, or that one's {@link URI} as parameter. To a test that fails, the members' state and the last
- * lines of their log are attached.
+ * <p>In a static field, the extension provides one cluster for all tests of the class. In an instance field, it
+ * provides a new cluster for each test. With {@link Builder#forTheRun}, all classes share one cluster. Before a cluster
+ * is reused, its faults are removed and its stopped members are restarted.
+ *
+ * <p>If a test has only one cluster, it can declare the {@link QuoinCluster}, its first {@link QuoinServer}, or that
+ * server's {@link URI} as a parameter. If a test fails, the members' states and their most recent log lines are
+ * attached to the failure.
  */
 public final class EtcdClusterExtension
         implements BeforeAllCallback,
@@ -52,10 +54,10 @@ public final class EtcdClusterExtension
     private final QuoinCluster.Builder description;
     private final boolean forTheRun;
     private @Nullable QuoinCluster cluster;
-    /** Classes around the present test that have the cluster; nested ones count too. */
+    /** The number of test classes, including nested ones, that enclose the current test and use the cluster. */
     private int classes;
 
-    /** One member for all tests of a class, for {@code @ExtendWith}. */
+    /** Creates an extension with a single-member cluster per test class, for use with {@code @ExtendWith}. */
     public EtcdClusterExtension() {
         this(builder());
     }
@@ -66,17 +68,17 @@ public final class EtcdClusterExtension
         forTheRun = builder.forTheRun;
     }
 
-    /** Describes a cluster; of one member, unless it is told otherwise. */
+    /** Returns a builder for an extension, whose cluster has one member by default. */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** Returns the cluster with a name that runs now, or null. */
+    /** Returns the running cluster with the given name, or null if there is none. */
     public static @Nullable QuoinCluster cluster(String name) {
         return RUNNING.get(name);
     }
 
-    /** Returns the cluster, which can be made to fail. */
+    /** Returns the cluster, which has methods to inject faults. */
     public synchronized QuoinCluster cluster() {
         if (cluster == null) {
             throw new IllegalStateException("the cluster runs during tests only: is the extension registered?");
@@ -84,17 +86,17 @@ public final class EtcdClusterExtension
         return cluster;
     }
 
-    /** Returns the name that tells it from other clusters. */
+    /** Returns the cluster's name. */
     public String clusterName() {
         return name;
     }
 
-    /** Returns the members' URLs for clients. */
+    /** Returns the members' client URLs. */
     public List<URI> clientEndpoints() {
         return cluster().endpoints();
     }
 
-    /** Returns the members' URLs for each other. */
+    /** Returns the members' peer URLs. */
     public List<URI> peerEndpoints() {
         return cluster().peerEndpoints();
     }
@@ -104,7 +106,7 @@ public final class EtcdClusterExtension
         cluster().restart();
     }
 
-    /** Stops all members, and starts them again after a while. */
+    /** Stops all members and starts them again after the given delay. */
     public void restart(long delay, TimeUnit unit) {
         cluster().stop();
         long end = System.nanoTime() + unit.toNanos(delay);
@@ -114,7 +116,7 @@ public final class EtcdClusterExtension
         cluster().start();
     }
 
-    /** Returns the certificates that {@link Builder#withSsl} gives the members; clients trust their authority. */
+    /** Returns the certificates that {@link Builder#withSsl} configures. Clients must trust their CA. */
     public static QuoinTls certificates() {
         return Certificates.tls();
     }
@@ -153,7 +155,7 @@ public final class EtcdClusterExtension
         return started;
     }
 
-    /** JUnit closes it at the end of the run. */
+    /** A shared cluster, which JUnit closes at the end of the test run. */
     private record Shared(QuoinCluster cluster) implements AutoCloseable {
         @Override
         public void close() {
@@ -207,7 +209,7 @@ public final class EtcdClusterExtension
         return type == QuoinCluster.class ? cluster() : type == QuoinServer.class ? first : first.clientUrl();
     }
 
-    /** The description of a cluster for tests. */
+    /** Builds the extension and configures its cluster. */
     public static final class Builder {
         private final QuoinCluster.Builder description = QuoinCluster.builder().members(1);
         private String name = "quoin-" + UUID.randomUUID();
@@ -215,13 +217,13 @@ public final class EtcdClusterExtension
 
         private Builder() {}
 
-        /** Sets the name that tells it from other clusters. */
+        /** Sets the cluster's name. */
         public Builder withClusterName(String clusterName) {
             name = clusterName;
             return this;
         }
 
-        /** Sets how the members' names begin. */
+        /** Sets the prefix of the member names. */
         public Builder withPrefix(String prefix) {
             description.memberPrefix(prefix);
             return this;
@@ -233,7 +235,7 @@ public final class EtcdClusterExtension
             return this;
         }
 
-        /** Lets clients and members talk over TLS; see {@link EtcdClusterExtension#certificates}. */
+        /** Enables TLS for client and peer connections. See {@link EtcdClusterExtension#certificates}. */
         public Builder withSsl(boolean ssl) {
             if (ssl) {
                 description.tls(Certificates.tls());
@@ -241,34 +243,34 @@ public final class EtcdClusterExtension
             return this;
         }
 
-        /** Adds flags, which are etcd's: {@code --max-txn-ops=1024}. */
+        /** Adds etcd-compatible command-line flags, such as {@code --max-txn-ops=1024}. */
         public Builder withAdditionalArgs(Collection<String> arguments) {
             description.flags(arguments.toArray(String[]::new));
             return this;
         }
 
-        /** Names the storage backend; of several, each member takes the next in turn. */
+        /** Sets the storage backend. Several names are assigned to the members round-robin. */
         public Builder withBackend(String... names) {
             description.backend(names);
             return this;
         }
 
-        /** Switches users on, and adds one who may read and write all keys; {@code root} may do everything. */
+        /** Enables authentication and adds a user who can read and write all keys. {@code root} has all permissions. */
         public Builder withUser(String user, String password) {
             description.user(user, password);
             return this;
         }
 
         /**
-         * Keeps the cluster for all classes of a run, and with it what is in it: tests keep to keys of their own. All
-         * extensions with the same name then have the same cluster.
+         * Keeps the cluster running for the whole test run, and shares it among all extensions with the same cluster
+         * name. Its data is kept too, so each test should use its own keys.
          */
         public Builder forTheRun() {
             forTheRun = true;
             return this;
         }
 
-        /** Makes the extension. */
+        /** Creates the extension. */
         public EtcdClusterExtension build() {
             return new EtcdClusterExtension(this);
         }

@@ -1,4 +1,4 @@
-/** A JUnit extension that gives tests a cluster in their own process. */
+/** A JUnit extension that runs a cluster in the test's process. */
 @NullMarked
 package dev.quoin.junit;
 

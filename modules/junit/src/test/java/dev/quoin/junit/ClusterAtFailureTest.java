@@ -14,7 +14,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** Who reads of a failure reads how the members were, and what they said. */
+/** Tests that a failure report includes the state of the cluster. */
 class ClusterAtFailureTest {
     static class Failing {
         @RegisterExtension
@@ -29,7 +29,7 @@ class ClusterAtFailureTest {
     }
 
     @Test
-    void theClusterIsAttached() {
+    void attachesClusterStateToFailure() {
         List<Throwable> failures = new ArrayList<>();
         LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectClass(Failing.class))

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** Classes may share a cluster, which ends with the run. */
+/** Tests that classes can share a cluster, which is closed at the end of the run. */
 class ClusterOfARunTest {
     private static final List<QuoinCluster> SEEN = new ArrayList<>();
 
@@ -46,7 +46,7 @@ class ClusterOfARunTest {
     }
 
     @Test
-    void allClassesHaveTheSameUntilTheEnd() {
+    void sharesClusterAcrossClassesUntilRunEnds() {
         LauncherFactory.create()
                 .execute(LauncherDiscoveryRequestBuilder.request()
                         .selectors(selectClass(First.class), selectClass(Second.class))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** One cluster for the class: what a test leaves broken is whole for the next one, and the data is there. */
+/** Tests a per-class cluster: faults are removed between tests, and data is kept. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EtcdClusterExtensionTest {
     @RegisterExtension
@@ -23,13 +23,13 @@ class EtcdClusterExtensionTest {
             .withPrefix("node")
             .build();
 
-    /** One for each test, beside the other. */
+    /** A per-test cluster that runs alongside the per-class one. */
     @RegisterExtension
     final EtcdClusterExtension own = EtcdClusterExtension.builder().build();
 
     @Test
     @Order(1)
-    void aTestMayLoseTheLeader() {
+    void testCanKillLeader() {
         assertThat(CLUSTER.clientEndpoints()).hasSize(3);
         assertThat(CLUSTER.cluster().members())
                 .extracting(QuoinServer::name)
@@ -43,7 +43,7 @@ class EtcdClusterExtensionTest {
 
     @Test
     @Order(2)
-    void theNextTestHasAllMembersAndTheData() {
+    void nextTestSeesAllMembersRunningAndDataKept() {
         assertThat(CLUSTER.cluster().states()).allMatch(state -> state.life() == Life.RUNNING);
         CLUSTER.restart(1, TimeUnit.MILLISECONDS);
         for (URI endpoint : CLUSTER.clientEndpoints()) {

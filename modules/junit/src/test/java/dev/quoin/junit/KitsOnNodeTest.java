@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The parts of the conformance kits that start a node, which the modules of our plugins cannot run themselves. */
+/** Runs the conformance tests that start a node, which the modules of the built-in plugins cannot run themselves. */
 class KitsOnNodeTest {
     @Nested
     class OfABackend implements NodeTests {
@@ -66,7 +66,7 @@ class KitsOnNodeTest {
         }
     }
 
-    /** Knows one token, and nothing else. */
+    /** An authentication provider that accepts a single token. */
     public static final class OneToken implements AuthProvider {
         static final String TOKEN = "open-sesame";
 

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Without a field, a class has a cluster of one member, which its tests take as parameters. */
+/** Tests that {@code @ExtendWith} provides a single-member cluster through test parameters. */
 @ExtendWith(EtcdClusterExtension.class)
 class ParametersTest {
     @Test
-    void ofEachKindBelongTogether(QuoinCluster cluster, QuoinServer server, URI endpoint) {
+    void allParametersReferToSameCluster(QuoinCluster cluster, QuoinServer server, URI endpoint) {
         assertThat(cluster.members()).containsExactly(server);
         assertThat(endpoint).isEqualTo(server.clientUrl());
         try (JsonClient client = new JsonClient(endpoint)) {
@@ -25,7 +25,7 @@ class ParametersTest {
     @Nested
     class InANestedClass {
         @Test
-        void theClusterIsTheSame(QuoinCluster cluster) {
+        void reusesEnclosingCluster(QuoinCluster cluster) {
             assertThat(EtcdClusterExtension.cluster(cluster.name())).isSameAs(cluster);
         }
     }

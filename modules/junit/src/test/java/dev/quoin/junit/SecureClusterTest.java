@@ -15,7 +15,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Members and clients talk over TLS, and users need their password. */
+/** Tests a cluster with TLS and password authentication. */
 class SecureClusterTest {
     private static final String KEY = "{\"key\":\"aw==\"}";
 
@@ -27,7 +27,7 @@ class SecureClusterTest {
             .build();
 
     @Test
-    void whoTrustsTheAuthorityAndHasThePasswordIsServed() throws Exception {
+    void servesAuthenticatedClientOverTls() throws Exception {
         assertThat(CLUSTER.peerEndpoints()).allMatch(url -> url.getScheme().equals("https"));
         try (HttpClient client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** Starts nodes in this process. */
 public final class EmbeddedLauncher implements NodeLauncher {
-    /** For the service loader. */
+    /** Creates a launcher. The service loader calls this constructor. */
     public EmbeddedLauncher() {}
 
     private record Launched(QuoinServer server) implements LaunchedNode {

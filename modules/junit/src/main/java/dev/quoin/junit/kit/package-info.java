@@ -1,4 +1,4 @@
-/** Nodes for the conformance kits. */
+/** Launches nodes for the conformance kits. */
 @NullMarked
 package dev.quoin.junit.kit;
 

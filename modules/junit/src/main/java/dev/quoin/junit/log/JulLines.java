@@ -5,9 +5,9 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
-/** Takes lines from {@code java.util.logging}. */
+/** Captures log lines from {@code java.util.logging}. */
 final class JulLines extends Handler {
-    /** A logger lives only as long as somebody holds it. */
+    /** A strong reference, without which the logger and its handler could be garbage collected. */
     private static final Logger LOGGER = Logger.getLogger(LastLines.LOGGERS);
 
     private final SimpleFormatter formatter = new SimpleFormatter();

@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.LoggerFactory;
 
-/** Keeps what nodes log, up to a number of lines. Safe for use by any thread. */
+/** A bounded buffer of the most recent lines that nodes have logged. This class is thread-safe. */
 public final class LastLines {
-    /** The loggers of all parts of a node begin with this. */
+    /** The common prefix of the names of a node's loggers. */
     static final String LOGGERS = "dev.quoin";
 
     private static final int MOST = 300;
@@ -18,18 +18,18 @@ public final class LastLines {
     private LastLines() {}
 
     /**
-     * Begins to listen where that has not been done, and returns what there is. Of what the tests' logging drops,
-     * nothing is kept; with a library other than Logback and {@code java.util.logging} nothing is either.
+     * Returns the process-wide buffer, and starts capturing on the first call. Only Logback and
+     * {@code java.util.logging} are supported. Lines that the logging configuration filters out are not captured.
      */
     public static LastLines ofThisProcess() {
         Listening.begin();
         return ALL;
     }
 
-    /** Once for the process. */
+    /** Installs the capture once per process, through class initialization. */
     private static final class Listening {
         static {
-            // The class that knows Logback must not be loaded where there is none.
+            // Compare class names, because LogbackLines must not be loaded if Logback is absent.
             switch (LoggerFactory.getILoggerFactory().getClass().getName()) {
                 case "ch.qos.logback.classic.LoggerContext" -> LogbackLines.listen(ALL);
                 case "org.slf4j.jul.JDK14LoggerFactory" -> JulLines.listen(ALL);
@@ -47,7 +47,7 @@ public final class LastLines {
         lines.addLast(line);
     }
 
-    /** Returns the lines, the oldest first. */
+    /** Returns the buffered lines, oldest first. */
     public synchronized String text() {
         return String.join("\n", lines);
     }

@@ -7,7 +7,7 @@ import ch.qos.logback.core.AppenderBase;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
-/** Takes lines from Logback. */
+/** Captures log lines from Logback. */
 final class LogbackLines extends AppenderBase<ILoggingEvent> {
     private final LastLines lines;
 

@@ -1,4 +1,4 @@
-/** The last lines that nodes have logged, from whichever library the tests log with. */
+/** Captures the nodes' most recent log lines from the logging library that the tests use. */
 @NullMarked
 package dev.quoin.junit.log;
 
