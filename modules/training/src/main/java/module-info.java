@@ -1,6 +1,6 @@
 /**
- * The program behind {@code bin/make-cache}. It runs on a class path, with the libraries that a distribution has:
- * quoinctl and HTTP/2 may be missing.
+ * The program that {@code bin/make-cache} runs. It runs on the class path with the distribution's libraries, which may
+ * not include quoinctl or HTTP/2.
  */
 module dev.quoin.training {
     requires static org.jspecify;

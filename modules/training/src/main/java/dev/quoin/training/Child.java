@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A process of the training, with the file that has its output. */
+/** A child process of the training run, and the file that receives its output. */
 record Child(String name, Process process, Path log) {
     private static final int TERMINATED = 143;
 
@@ -13,7 +13,7 @@ record Child(String name, Process process, Path log) {
         return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
     }
 
-    /** Waits for a condition that needs the process alive. */
+    /** Waits for a condition. Fails if the process exits or the wait times out. */
     void await(String deed, Patience.Condition condition) throws IOException {
         if (!Patience.await(Patience.LIMIT, () -> !process.isAlive() || condition.holds()) || !process.isAlive()) {
             throw failure("did not " + deed);
@@ -24,7 +24,7 @@ record Child(String name, Process process, Path log) {
         awaitExit(0);
     }
 
-    /** Stops it by SIGTERM, as an operator does. */
+    /** Stops the process with SIGTERM, as an operator would. */
     void stop() throws IOException {
         process.destroy();
         awaitExit(TERMINATED);

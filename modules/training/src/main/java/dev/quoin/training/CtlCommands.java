@@ -3,7 +3,10 @@ package dev.quoin.training;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The main class of quoinctl while it is recorded: common commands in one process, since Java cannot merge records. */
+/**
+ * The main class of quoinctl during AOT training. It runs common commands in one process, because the JVM cannot merge
+ * the recordings of several.
+ */
 public final class CtlCommands {
     private static final List<String> COMMANDS = List.of(
             "put a b",
@@ -24,16 +27,16 @@ public final class CtlCommands {
 
     private CtlCommands() {}
 
-    /** Runs each command with the flags, which name the node of the training. */
+    /** Runs each command with the given flags, which point to the training node. */
     public static void main(String[] flags) {
-        // The commands write, so they must never go to the default endpoint or a stored context.
+        // Some commands write, so they must never reach the default endpoint or a stored context.
         if (flags.length > 0 && flags[0].startsWith("--endpoints=")) {
             for (String command : COMMANDS) {
                 dev.quoin.ctl.Main.run(Stream.concat(Stream.of(command.split(" ")), Stream.of(flags))
                         .toArray(String[]::new));
             }
         }
-        // The real entry, for the classes that begin and end a process.
+        // Call the real entry point to load the classes for startup and exit.
         dev.quoin.ctl.Main.main(new String[] {"help"});
     }
 }

@@ -11,28 +11,28 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Starts a new cluster. Java records one process, which is the first member of the list.
+ * Bootstraps a new cluster. The JVM records one process, which is the first member in the returned list.
  *
- * @param flags those that choose plugins
+ * @param flags the flags that select plugins
  */
 record Founding(Workspace work, List<String> flags) {
     private static final int ATTEMPTS = 3;
 
-    /** The other members live for seconds, in which the first compiler alone costs least. */
+    /** The unrecorded members run for only seconds, so compiling with C1 alone is cheapest. */
     private static final Map<String, String> UNRECORDED = Map.of("QUOIN_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
     List<Member> one() throws IOException {
         return List.of(Member.whenServing(start(List.of("--listen-peer-urls=" + Member.url(0)), recorded())));
     }
 
-    /** Founds a cluster of one instead where the plugins cannot form one of three. */
+    /** Starts a three-member cluster, or a single member if the plugins cannot form one. */
     List<Member> three() throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
                 return three(freePorts());
             } catch (IOException e) {
                 work.killAll();
-                // Peers must know their ports beforehand, and another program may take one meanwhile.
+                // Peer ports are chosen in advance, so another program may take one first. Retry in that case.
                 if (attempt == ATTEMPTS || !String.valueOf(e.getMessage()).contains("already in use")) {
                     List<Member> alone = one();
                     work.warn("no cluster of three started; the AOT cache is that of a single member", e);
@@ -42,7 +42,7 @@ record Founding(Workspace work, List<String> flags) {
         }
     }
 
-    /** The recorded member starts second: it finds one peer up and one down, and is asked by the last. */
+    /** Starts the recorded member second, so that it sees one peer up and one down, and is contacted by the last. */
     private List<Member> three(List<Integer> ports) throws IOException {
         String token = UUID.randomUUID().toString();
         Child early = start(founder(1, ports, token), UNRECORDED);
@@ -70,13 +70,13 @@ record Founding(Workspace work, List<String> flags) {
                 "--initial-cluster=m0=%s,m1=%s,m2=%s"
                         .formatted(ports.stream().map(Member::url).toArray()),
                 "--initial-cluster-token=" + token,
-                // Favours the recorded member in the election: only the first leader sets the cluster's version.
+                // Favor the recorded member in the election: only the first leader sets the cluster version.
                 "--election-timeout=" + (index == 0 ? 1000 : 20_000),
-                // Members are removed sooner after the start than this check allows.
+                // Members are removed sooner after startup than this check allows.
                 "--strict-reconfig-check=false");
     }
 
-    /** Its collections are logged, because they show when it gives memory back. */
+    /** Returns the recorded member's environment. Its GC log shows when it releases memory. */
     private static Map<String, String> recorded() {
         Map<String, String> given = System.getenv();
         String options = given.getOrDefault("QUOIN_JAVA_OPTS", given.getOrDefault("JAVA_OPTS", ""));

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-/** Collects the first message that answers a call. */
+/** Collects the first response message of a call. */
 final class GrpcAnswer extends SimpleChannelInboundHandler<Http2DataFrame> {
-    /** A flag for compression, and the length. */
+    /** The size of gRPC's message prefix: a compression flag and the length. */
     private static final int PREFIX_BYTES = 5;
 
     private final boolean unary;
@@ -22,7 +22,7 @@ final class GrpcAnswer extends SimpleChannelInboundHandler<Http2DataFrame> {
         this.unary = unary;
     }
 
-    /** Done when the stream has ended; a refusal has no message. */
+    /** Returns a future that completes when the stream ends. Its value is empty if the call was rejected. */
     Future<Optional<ByteString>> message() {
         return message;
     }

@@ -32,13 +32,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Calls gRPC methods on one connection, one after the other. It uses Netty's HTTP/2 client, which every distribution
- * that serves gRPC has; grpc-java comes only with quoinctl.
+ * Makes sequential gRPC calls on one connection. It uses Netty's HTTP/2 client, which is in every distribution that
+ * serves gRPC, whereas grpc-java ships only with quoinctl.
  */
 final class GrpcClient implements AutoCloseable {
     private static final EventLoopGroup LOOP = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 
-    /** Most clients send headers in Huffman's code. Netty does so only from 512 bytes on. */
+    /** Forces Huffman-coded headers, which most clients send. Netty uses that coding only for 512 bytes or more. */
     private static final String AGENT = "training".repeat(64);
 
     private final Member member;
@@ -63,7 +63,7 @@ final class GrpcClient implements AutoCloseable {
         connection = connecting.channel();
     }
 
-    /** Repeats a call until it is answered: a busy machine causes elections and timeouts. */
+    /** Retries a call until it succeeds, because a busy machine causes elections and timeouts. */
     ByteString call(EtcdMethods method, Message request) throws IOException {
         List<ByteString> answers = new ArrayList<>();
         member.child().await("answer " + method.path(), () -> {
@@ -73,7 +73,7 @@ final class GrpcClient implements AutoCloseable {
         return answers.getFirst();
     }
 
-    /** Returns the answer, or none for a refusal. A stream is cancelled after its first answer. */
+    /** Returns the response, or empty if the call is rejected. A stream is canceled after its first response. */
     Optional<ByteString> attempt(EtcdMethods method, Message request) throws IOException {
         boolean unary = method.kind() == MethodKind.UNARY;
         GrpcAnswer answer = new GrpcAnswer(unary);

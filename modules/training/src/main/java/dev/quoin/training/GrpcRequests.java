@@ -13,7 +13,7 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import java.io.IOException;
 
-/** The requests that clients send most over gRPC. */
+/** Sends the most common gRPC requests. */
 final class GrpcRequests {
     private static final ByteString KEY = ByteString.copyFromUtf8("a");
 
@@ -35,7 +35,7 @@ final class GrpcRequests {
             .addFailure(RequestOp.newBuilder().setRequestRange(GET))
             .build();
 
-    /** Outlives the training: leases that expire would disturb the node's quiet time. */
+    /** The lease outlives the training run, because an expiry would interrupt the node's idle period. */
     private static final LeaseGrantRequest GRANT =
             LeaseGrantRequest.newBuilder().setTTL(3600).build();
 

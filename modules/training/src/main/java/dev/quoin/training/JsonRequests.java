@@ -7,7 +7,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/** The requests that clients send most in JSON. */
+/** Sends the most common JSON API requests. */
 final class JsonRequests {
     private JsonRequests() {}
 
@@ -19,7 +19,7 @@ final class JsonRequests {
         }
     }
 
-    /** Repeats a request that fails by the server's fault: a busy machine causes elections and timeouts. */
+    /** Retries a request after a server error, because a busy machine causes elections and timeouts. */
     private static void call(Member member, String path, String body) throws IOException {
         URI uri = URI.create(Member.url(member.port()) + path);
         member.child().await("answer " + path, () -> post(uri, body) < HttpURLConnection.HTTP_INTERNAL_ERROR);

@@ -9,17 +9,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The entry that {@code bin/make-cache} starts. */
+/** The entry point that {@code bin/make-cache} runs. */
 public final class Main {
     private static final int FAILED = 1;
     private static final int INTERRUPTED = 130;
 
-    /** Bounds the whole, since thousands of requests may each be slow and still within their own bound. */
+    /** The overall timeout. Thousands of slow requests could each stay within their own timeout. */
     private static final long LIMIT_MINUTES = 30;
 
     private Main() {}
 
-    /** Makes the caches for the plugins that the flags choose. */
+    /** Creates the AOT caches for the plugins that the flags select. */
     public static void main(String[] flags) throws IOException, InterruptedException {
         Workspace work = new Workspace(Path.of(System.getProperty("quoin.home", ".")));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(work, INTERRUPTED, "")));
@@ -41,7 +41,7 @@ public final class Main {
         }
     }
 
-    /** The first caller decides the exit code: an interruption also makes the training fail. */
+    /** Cleans up and exits. The first caller sets the exit code, because an interrupt also makes the training fail. */
     private static synchronized void end(Workspace work, int code, String reason) {
         try {
             work.close();

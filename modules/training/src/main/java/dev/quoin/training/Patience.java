@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Bounded waits. The bound guards against a hang: a very busy or an emulated machine must stay within it. */
+/** Polls with a timeout. The limit only guards against hangs, and must suffice for a busy or emulated machine. */
 final class Patience {
     static final Duration LIMIT = Duration.ofMinutes(5);
 
@@ -16,7 +16,7 @@ final class Patience {
         boolean holds() throws IOException;
     }
 
-    /** Returns false where the time ran out first. */
+    /** Waits for a condition. Returns false on timeout. */
     static boolean await(Duration limit, Condition condition) throws IOException {
         long began = System.nanoTime();
         while (!condition.holds()) {

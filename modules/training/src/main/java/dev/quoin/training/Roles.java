@@ -12,17 +12,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Changes the roles in a cluster by etcd's API. On a busy machine a request may time out and still take effect, so the
- * state of the cluster decides when a change is done.
+ * Transfers leadership and removes members through etcd's API. On a busy machine, a request may time out and still take
+ * effect, so completion is determined from the cluster's state.
  */
 record Roles(List<Member> members) {
-    /** An engine that cannot make a change refuses it at once, each time. */
+    /** Bounds the retries, because an engine that does not support a change rejects every attempt immediately. */
     private static final int ATTEMPTS = 40;
 
     void makeLeader(Member next) throws IOException {
         long id = id(next);
         Message move = MoveLeaderRequest.newBuilder().setTargetID(id).build();
-        // Only the leader accepts it.
+        // Send the request to every member, because only the leader accepts it.
         change(
                 members,
                 EtcdMethods.MAINTENANCE_MOVE_LEADER,

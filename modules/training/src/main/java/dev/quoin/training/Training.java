@@ -5,24 +5,28 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The course of a training. The recorded node founds a cluster of three, leads, follows, and is left alone: one process
- * has to play every role, because Java cannot merge records. Protocols that the node does not serve are left out.
+ * Runs the training workload. The recorded node bootstraps a three-member cluster and is in turn the leader, a follower
+ * and the only member. One process must take every role, because the JVM cannot merge recordings. Protocols that the
+ * node does not serve are skipped.
  *
- * @param flags those that choose plugins
- * @param transports the names of the chosen client transports
+ * @param flags the flags that select plugins
+ * @param transports the names of the selected client transports
  */
 record Training(Workspace work, List<String> flags, String transports) {
-    /** Often enough for java to compile what a node does all the time, and to remember that it is warm. */
+    /** Enough rounds for the JVM to compile the hot paths and record their profiles. */
     private static final int ROUNDS = 400;
 
-    /** A node gives memory back four to six seconds after its load; one that got little processor time never does. */
+    /**
+     * The maximum wait for an idle node to release memory. That happens 4 to 6 seconds after the workload ends, or
+     * never if the node got little CPU time.
+     */
     private static final Duration QUIET = Duration.ofSeconds(8);
 
     void run(boolean peers) throws IOException {
         Founding founding = new Founding(work, flags);
         List<Member> members = peers ? founding.three() : founding.one();
         Member recorded = members.getFirst();
-        // The client's HTTP/2 lies in that folder.
+        // The training client's HTTP/2 library is in that directory.
         if (transports.contains("grpc") && work.has("plugins/grpc")) {
             askOverGrpc(members);
         }
@@ -65,11 +69,11 @@ record Training(Workspace work, List<String> flags, String transports) {
 
     private void cacheQuoinctl(Member node) {
         boolean answers = transports.contains("grpc");
-        // Calls that fail load fewer classes, so they replace no cache that was made with answers.
+        // Failed calls load fewer classes, so keep an existing cache that was made with successful calls.
         if (!work.has("lib/ctl") || (!answers && work.has("plugins/grpc") && work.has("lib/aot/quoinctl.aot"))) {
             return;
         }
-        // Given endpoints also keep quoinctl from its stored contexts.
+        // Explicit endpoints also stop quoinctl from using a stored context.
         List<String> arguments = List.of(
                 "--endpoints=" + Member.HOST + ":" + node.port(), "--command-timeout=" + (answers ? "60s" : "200ms"));
         try {

@@ -11,15 +11,15 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Owns the processes and the temporary files of a training, so that one call from any thread removes them all. */
+/** Owns the processes and temporary files of a training run, so that any thread can remove them with one call. */
 final class Workspace implements AutoCloseable {
     static final Map<String, String> RECORD = Map.of("QUOIN_MAKE_CACHE", "record");
     static final Map<String, String> CREATE = Map.of("QUOIN_MAKE_CACHE", "create");
 
-    /** These could lead to somebody's data, cluster or service manager. */
+    /** Variables to remove, because they could point to real data, a real cluster or a service manager. */
     private static final Pattern SETTINGS = Pattern.compile("(ETCD|QUOIN)(CTL)?_.*|NOTIFY_SOCKET");
 
-    /** These decide which cache a start looks for, and if it fits. */
+    /** Variables to keep, because they determine which cache a node looks for and whether it is compatible. */
     private static final Pattern KEPT =
             Pattern.compile("(ETCD|QUOIN)_(BACKEND|CONSENSUS|LOG|(PEER_)?TRANSPORT|AUTH|PLUGIN_DIR|MEMORY|JAVA_OPTS)");
 
@@ -33,17 +33,17 @@ final class Workspace implements AutoCloseable {
         this.folder = Files.createTempDirectory("quoin-training");
     }
 
-    /** Says if the distribution has a file or folder. */
+    /** Returns true if the distribution contains the given file or directory. */
     boolean has(String path) {
         return Files.exists(home.resolve(path));
     }
 
-    /** A name for a folder that does not exist yet. */
+    /** Returns a unique path for a directory, without creating it. */
     Path newFolder() {
         return folder.resolve(UUID.randomUUID().toString());
     }
 
-    /** Starts a script in the distribution's {@code bin}. */
+    /** Starts a script from the distribution's {@code bin} directory. */
     synchronized Child start(String script, List<String> arguments, Map<String, String> variables) throws IOException {
         if (closed) {
             throw new IOException("the training has ended");
@@ -65,7 +65,7 @@ final class Workspace implements AutoCloseable {
         return child;
     }
 
-    /** Tells of a step that failed and leaves a cache poorer; after an interruption, every step fails. */
+    /** Reports a failed step that leaves a cache incomplete. It is silent after close, when every step fails. */
     synchronized void warn(String consequence, IOException cause) {
         if (!closed) {
             System.err.println(cause.getMessage());
