@@ -1,4 +1,4 @@
-/** Users by the tokens in a file. */
+/** An authentication provider that reads user tokens from a file. */
 module com.example.tokens {
     requires dev.quoin.api;
 

@@ -1,4 +1,4 @@
-/** A storage backend that keeps everything in memory, and in one file. */
+/** A storage backend that keeps all data in memory and persists it to one file. */
 module com.example.memory {
     requires dev.quoin.api;
     requires dev.quoin.backend.support;

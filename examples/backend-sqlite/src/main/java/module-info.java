@@ -1,4 +1,4 @@
-/** A storage backend on SQLite. */
+/** A storage backend based on SQLite. */
 module com.example.sqlite {
     requires dev.quoin.api;
     requires dev.quoin.backend.support;

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The tokens as they were read last. A request only looks into a map; a thread of the host reads the file. While the
- * file makes no sense, the tokens from before stay in force.
+ * Authenticates requests against the most recently loaded tokens. A request only does a map lookup, and a host agent
+ * reloads the file every second. While the file is invalid, the previous tokens stay in effect.
  */
 final class Tokens implements Authenticator {
     private static final System.Logger LOG = System.getLogger(Tokens.class.getName());
@@ -63,7 +63,7 @@ final class Tokens implements Authenticator {
         reader.schedule(SECOND, this::readAgain);
     }
 
-    /** Clear text: TLS is the business of another provider, such as {@code --auth=tls,tokens}. */
+    /** Provides no TLS. Combine this provider with one that does, as in {@code --auth=tls,tokens}. */
     @Override
     public Optional<TlsMaterial> tls(Listener listener) {
         return Optional.empty();

@@ -8,7 +8,7 @@ import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.config.ConfigValues;
 import java.nio.file.Path;
 
-/** Knows users by the tokens in a file, as a service account of Kubernetes is known by its own. */
+/** Authenticates users by static tokens from a file, similar to Kubernetes service account tokens. */
 public final class TokensProvider implements AuthProvider {
     @Override
     public String name() {
@@ -20,7 +20,7 @@ public final class TokensProvider implements AuthProvider {
         return "Users by the tokens in a file, which has a line \"token user\" for each.";
     }
 
-    /** The flag is {@code --tokens-file}. */
+    /** Declares the flag {@code --tokens-file}. */
     @Override
     public ConfigSpec configSpec() {
         return ConfigSpec.builder()

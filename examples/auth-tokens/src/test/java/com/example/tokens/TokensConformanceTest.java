@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The kit: what the provider recognises and refuses, and that its users get into a node. */
+/** Runs the conformance kit, which checks accepted and rejected credentials and logins to a running node. */
 class TokensConformanceTest extends AuthProviderConformance implements LoginCases {
     private static final String TOKENS = "open-sesame alice\n\nswordfish bob\n";
 

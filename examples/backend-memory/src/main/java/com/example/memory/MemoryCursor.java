@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.NavigableMap;
 
-/** Moves over the records between two bounds. */
+/** Iterates over the records between two bounds. */
 final class MemoryCursor implements Cursor {
     private final NavigableMap<byte[], byte[]> records;
     private Map.Entry<byte[], byte[]> here;

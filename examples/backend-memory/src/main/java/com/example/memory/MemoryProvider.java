@@ -10,7 +10,7 @@ import dev.quoin.api.storage.StorageCapability;
 import dev.quoin.backend.support.layered.LayeredBackend;
 import java.util.Set;
 
-/** What a node learns of the backend: its name, its flags, and how it is opened. */
+/** Declares the backend's name and flags to a node, and opens the backend. */
 public final class MemoryProvider implements StorageBackendProvider {
     @Override
     public String name() {
@@ -22,7 +22,7 @@ public final class MemoryProvider implements StorageBackendProvider {
         return "Everything in memory, and in one file that is written anew at each sync.";
     }
 
-    /** The flag is {@code --memory-unsaved}. */
+    /** Declares the flag {@code --memory-unsaved}. */
     @Override
     public ConfigSpec configSpec() {
         return ConfigSpec.builder()

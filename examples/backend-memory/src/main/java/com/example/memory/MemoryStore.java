@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The engine: durable transactions and snapshots. A transaction makes a new state beside the old one, writes it to the
- * file, and shows it. So a snapshot is no more than a reference.
+ * The storage engine, which provides durable transactions and snapshots. A transaction builds a new immutable state,
+ * writes it to the file, and then publishes it. A snapshot is therefore just a reference to a state.
  */
 final class MemoryStore implements BaseStore {
     private final DirectoryLock lock;
@@ -27,7 +27,7 @@ final class MemoryStore implements BaseStore {
         this.state = file.read();
     }
 
-    /** A store has one owner: the lock ends with the process. */
+    /** Opens the store and locks its directory against other owners. The lock is released if the process exits. */
     static MemoryStore open(StorageBackendContext context) {
         DirectoryLock lock = DirectoryLock.acquire(context.directory());
         try {
@@ -65,13 +65,13 @@ final class MemoryStore implements BaseStore {
         return file.size();
     }
 
-    /** Of memory outside the heap, of which there is none that we know. */
+    /** Reports off-heap memory use as unknown, since this store tracks none. */
     @Override
     public long memoryBytes() {
         return StorageStats.UNKNOWN;
     }
 
-    /** The provider does not declare it. */
+    /** Always throws, because the provider does not declare the checkpoint capability. */
     @Override
     public void checkpoint(Path target) {
         throw new UnsupportedOperationException("this backend makes no copies while it is open");

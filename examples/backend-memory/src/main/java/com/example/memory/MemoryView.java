@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.NavigableMap;
 
-/** A state, for as long as somebody looks at it. */
+/** A read-only view of one immutable state. */
 record MemoryView(State state) implements BaseView {
     @Override
     public ByteBuffer get(Table table, byte[] key) {
@@ -15,7 +15,7 @@ record MemoryView(State state) implements BaseView {
         return value == null ? null : ByteBuffer.wrap(value);
     }
 
-    /** A bound that is null stands for the end of the table. */
+    /** Opens a cursor. A null bound leaves that end of the range open. */
     @Override
     public Cursor cursor(Table table, byte[] from, byte[] to) {
         NavigableMap<byte[], byte[]> records = state.records(table);

@@ -11,9 +11,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * All records at one moment. Nobody changes it, so that any number of threads may read it.
+ * All records at one point in time. A state is never modified, so any number of threads can read it.
  *
- * @param tables by name, because their order may be another one at the next start
+ * @param tables the tables, keyed by name because their order may change between starts
  * @param applied the index of the last transaction
  */
 record State(Map<String, NavigableMap<byte[], byte[]>> tables, long applied) {
@@ -26,7 +26,7 @@ record State(Map<String, NavigableMap<byte[], byte[]>> tables, long applied) {
         return records == null ? emptyTable() : records;
     }
 
-    /** The state after a transaction. It shares the tables that the transaction leaves alone. */
+    /** Returns the state after a transaction. Unmodified tables are shared with this state. */
     State with(List<Table> known, Memtable writes, long index) {
         Map<String, NavigableMap<byte[], byte[]>> after = new HashMap<>(tables);
         for (Table table : known) {

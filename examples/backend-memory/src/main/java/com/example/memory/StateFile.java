@@ -20,14 +20,14 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * A state on the disk: the applied index, each table with its records, and a checksum of it all. A new one is written
- * beside the old one and then takes its name, so that a crash leaves one of the two.
+ * Stores a state on disk: the applied index, each table with its records, and a checksum of the whole. A new state is
+ * written to a temporary file and renamed over the old one, so a crash leaves one or the other intact.
  */
 final class StateFile {
     private final Path directory;
     private final Path file;
     private final Path draft;
-    /** Tells a store that has lost its file from one that is new. */
+    /** A marker file that distinguishes a store whose state file was lost from a new store. */
     private final Path begun;
 
     StateFile(Path directory) {
@@ -71,7 +71,7 @@ final class StateFile {
         return new State(tables, applied);
     }
 
-    /** Durable on return. */
+    /** Writes the state, which is durable when this method returns. */
     void write(State state) {
         try {
             try (FileOutputStream out = new FileOutputStream(draft.toFile())) {

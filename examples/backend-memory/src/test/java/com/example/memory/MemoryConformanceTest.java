@@ -3,7 +3,7 @@ package com.example.memory;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.testkit.storage.StorageBackendConformance;
 
-/** The kit: the whole contract, crashes and damaged files, and a node that starts on the backend. */
+/** Runs the conformance kit, which covers the storage contract, crashes, corrupt files and starting a node. */
 class MemoryConformanceTest extends StorageBackendConformance {
     @Override
     public StorageBackendProvider provider() {

@@ -9,9 +9,9 @@ import java.sql.Statement;
 import java.util.List;
 import org.sqlite.SQLiteConfig;
 
-/** The file of a store, and what stands in it: one table for each of the node's, and one for the applied index. */
+/** The database file and its schema: one SQL table for each of the node's tables, and one for the applied index. */
 record Database(Path file, List<Table> tables) {
-    /** Beyond it the write-ahead log begins anew, where nobody reads from it. */
+    /** The size above which the WAL is checkpointed, so that it can restart once no reader uses it. */
     static final long LOG_LIMIT = 16 << 20;
 
     private static final int PATIENCE_MILLIS = 5_000;
@@ -23,11 +23,11 @@ record Database(Path file, List<Table> tables) {
         return config.createConnection("jdbc:sqlite:" + file);
     }
 
-    /** The one connection that writes, with all tables there. Its transactions begin by themselves. */
+    /** Opens the single writer connection, with auto-commit off, and creates any missing tables. */
     Connection connectWriter() throws SQLException {
         Connection writer = connect();
         try (Statement statement = writer.createStatement()) {
-            // A new file must know the first of these before it has tables.
+            // In a new file, auto_vacuum must be set before any table is created.
             statement.execute("PRAGMA auto_vacuum = INCREMENTAL");
             statement.execute("PRAGMA journal_mode = WAL");
             statement.execute("PRAGMA wal_autocheckpoint = 0");
@@ -55,12 +55,12 @@ record Database(Path file, List<Table> tables) {
         }
     }
 
-    /** A checksum of the applied index, since SQLite has none. */
+    /** Returns a checksum of the applied index, since SQLite has no checksums. */
     static int indexCheck(long index) {
         return (int) (index * 0x9E3779B97F4A7C15L >>> 32) ^ 0x51;
     }
 
-    /** The answer to a question for one number. */
+    /** Runs a query that returns a single number. */
     static long number(Statement statement, String sql) throws SQLException {
         try (ResultSet rows = statement.executeQuery(sql)) {
             return rows.next() ? rows.getLong(1) : 0;

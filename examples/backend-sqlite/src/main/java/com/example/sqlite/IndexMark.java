@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The applied index once more, beside the database: SQLite takes a damaged write-ahead log for one that ends earlier, and
- * a missing file for a new one.
+ * A copy of the applied index in a separate file, which detects data loss. SQLite silently treats a corrupt WAL as a
+ * shorter one, and a missing database as a new one.
  */
 final class IndexMark implements AutoCloseable {
     static final String NAME = "mark";
@@ -32,14 +32,14 @@ final class IndexMark implements AutoCloseable {
         number = last == null ? 0 : last.number();
     }
 
-    /** Refuses a store whose database is gone, before SQLite makes another one. */
+    /** Fails if the database file is missing although a mark exists. Call this before SQLite creates a new file. */
     void requireThere(Path database) {
         if (last != null && !Files.exists(database)) {
             throw Sql.corrupt(database, "the file is missing");
         }
     }
 
-    /** Refuses a database that ends before the mark, or has a mark that is gone. */
+    /** Fails if the database's index is lower than the mark, or if the database has data but the mark is missing. */
     void requireReached(long index, Path log) throws IOException {
         if (last == null && index > 0) {
             throw Sql.corrupt(file, "the mark is missing or damaged");
@@ -52,7 +52,7 @@ final class IndexMark implements AutoCloseable {
         }
     }
 
-    /** The database has this index, durably. */
+    /** Records an index that is already durable in the database. */
     void write(long index) throws IOException {
         mark.write(new Mark(++number, index));
     }

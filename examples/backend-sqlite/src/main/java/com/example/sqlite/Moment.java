@@ -2,10 +2,10 @@ package com.example.sqlite;
 
 import java.util.List;
 
-/** What the file held between two transactions: all views that were opened then share its readers. */
+/** A snapshot of the database between two transactions. All views of that snapshot share its readers. */
 final class Moment {
     final List<Reader> readers;
-    /** Under the monitor of {@link Moments}. */
+    /** The number of open views, guarded by the monitor of {@link Moments}. */
     int views;
 
     Moment(List<Reader> readers) {

@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The connections that show the file as it was between two transactions. All views of one moment share its connections,
- * which show a later moment once nobody looks any more.
+ * Manages the read connections, each of which is pinned to a snapshot. All views of one snapshot share its connections,
+ * which are reused for a later snapshot after the last view closes.
  */
 final class Moments implements AutoCloseable {
     private final Database database;
@@ -22,7 +22,7 @@ final class Moments implements AutoCloseable {
         this.readers = readers;
     }
 
-    /** Shows the newest state to views that are opened from now on. One call at a time. */
+    /** Publishes the latest state to views that are opened from now on. Calls must not overlap. */
     void show() throws SQLException {
         List<Reader> fresh = new ArrayList<>();
         for (int i = 0; i < readers; i++) {
@@ -42,7 +42,7 @@ final class Moments implements AutoCloseable {
         return idle.poll();
     }
 
-    /** The applied index of the newest state. */
+    /** Returns the applied index of the latest snapshot. */
     synchronized long index() {
         return now.reader(0).index();
     }
@@ -71,7 +71,7 @@ final class Moments implements AutoCloseable {
         }
     }
 
-    /** All views were closed before. */
+    /** Closes all connections. All views must already be closed. */
     @Override
     public synchronized void close() throws SQLException {
         if (now != null) {

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A connection that shows one moment of the file. Its methods may be called by any thread. */
+/** A read connection that is pinned to one snapshot of the database. Any thread may call its methods. */
 final class Reader implements AutoCloseable {
     private static final long BATCH_BYTES = 256 << 10;
 
@@ -26,11 +26,11 @@ final class Reader implements AutoCloseable {
     /** A row with its value. */
     record Found(Row row, byte[] value) {}
 
-    /** Shows the newest state from now on, until the next call. */
+    /** Pins this reader to the latest state, until it is pinned again or unpinned. */
     synchronized Reader pin() throws SQLException {
         unpin();
         connection.setAutoCommit(false);
-        // the first read of a transaction decides what it sees
+        // The first read of a transaction determines its snapshot.
         try (ResultSet meta = prepared("SELECT applied, crc FROM meta").executeQuery()) {
             if (!meta.next() || (int) meta.getLong(2) != Database.indexCheck(meta.getLong(1))) {
                 throw Sql.corrupt(file, "the applied index is damaged");
@@ -40,7 +40,7 @@ final class Reader implements AutoCloseable {
         return this;
     }
 
-    /** Lets go of the state, so that the write-ahead log can begin anew. */
+    /** Releases the snapshot, so that the WAL can restart. */
     synchronized void unpin() throws SQLException {
         if (!connection.getAutoCommit()) {
             connection.rollback();
@@ -48,17 +48,17 @@ final class Reader implements AutoCloseable {
         }
     }
 
-    /** The applied index of the state that is shown. */
+    /** Returns the applied index of the pinned snapshot. */
     long index() {
         return index;
     }
 
-    /** The row with the greatest key up to this one, with its value only when it has this very key. */
+    /** Returns the row with the greatest key at or below the given key. The value is loaded only on an exact match. */
     synchronized Found floor(String table, byte[] key) {
         return one(table, "SELECT k, n, h, c, v FROM \"" + table + "\" WHERE k <= ? ORDER BY k DESC LIMIT 1", key, false);
     }
 
-    /** The row with the greatest key below this one, or the last of all. */
+    /** Returns the row with the greatest key below the given key, or the last row if the key is null. */
     synchronized Found lower(String table, byte[] key) {
         String where = key == null ? "" : " WHERE k < ?";
         return one(table, "SELECT k, n, h, c, v FROM \"" + table + "\"" + where + " ORDER BY k DESC LIMIT 1", key, true);
@@ -82,7 +82,7 @@ final class Reader implements AutoCloseable {
         }
     }
 
-    /** Some rows from a key on, which must be there. */
+    /** Returns a batch of consecutive rows that starts at the given key, which must exist. */
     synchronized Found[] from(String table, byte[] key, int most) {
         Found[] found = new Found[most];
         int count = 0;
@@ -128,7 +128,7 @@ final class Reader implements AutoCloseable {
         return value;
     }
 
-    /** The driver gives null for an empty blob. */
+    /** Reads a blob column. The driver returns null for an empty blob. */
     private static byte[] bytes(ResultSet rows, int column) throws SQLException {
         byte[] bytes = rows.getBytes(column);
         return bytes == null ? new byte[0] : bytes;

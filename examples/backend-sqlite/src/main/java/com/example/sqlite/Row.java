@@ -8,15 +8,15 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * A record as it lies in the file. SQLite has no checksums, so a row has two of its own: one of the value, and one of
- * the key, the key that follows, and the first checksum. The key that follows proves that no record is missing between.
+ * A record as stored in the database. SQLite has no checksums, so each row has two of its own: one of the value, and
+ * one of the key, the next key and the value checksum. The next key makes a missing row detectable.
  *
- * @param key the key; empty for the row that stands before all others
- * @param next the key of the next row, or null in the last one
- * @param valueCheck checksum of the value
+ * @param key the key, which is empty in the sentinel row that precedes all others
+ * @param next the key of the next row, or null in the last row
+ * @param valueCheck the checksum of the value
  */
 record Row(byte[] key, byte[] next, int valueCheck) {
-    /** The name of a table in the file, which is none of those that the store has for itself. */
+    /** Returns the SQL name of a table, prefixed to avoid collisions with the store's own tables. */
     static String table(Table table) {
         return "t_" + table.name();
     }
@@ -27,7 +27,7 @@ record Row(byte[] key, byte[] next, int valueCheck) {
         return (int) crc.getValue();
     }
 
-    /** The checksum of the row. */
+    /** Returns the checksum of the row. */
     int check(String table) {
         CRC32C crc = new CRC32C();
         crc.update(table.getBytes(StandardCharsets.US_ASCII));
@@ -47,7 +47,10 @@ record Row(byte[] key, byte[] next, int valueCheck) {
         return new Row(key, other, valueCheck);
     }
 
-    /** Fails when a key lies behind the row that follows this one: then that row is missing. */
+    /**
+     * Fails if this row's successor is at or below the given key. A floor lookup of that key should then have found the
+     * successor, so that row is missing.
+     */
     void requireNoneAt(byte[] key, Path file, String table) {
         if (next != null && Arrays.compareUnsigned(next, key) <= 0) {
             throw Sql.corrupt(file, "a row of table " + table + " is missing");

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import org.sqlite.SQLiteException;
 
-/** Errors of SQLite as the contract wants them. */
+/** Maps SQLite errors to the exceptions that the storage contract specifies. */
 final class Sql {
     private Sql() {}
 
@@ -17,7 +17,7 @@ final class Sql {
                 case 11, 26 -> Kind.CORRUPT; // SQLITE_CORRUPT, SQLITE_NOTADB
                 case 13 -> Kind.FULL;
                 case 5, 6 -> Kind.LOCKED;
-                // a schema that was damaged makes statements that cannot be compiled
+                // SQLITE_ERROR: statements fail to compile if the schema is corrupt.
                 case 1 -> Kind.CORRUPT;
                 default -> Kind.IO;
             };

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** A cursor that reads ahead, more with each time. */
+/** A cursor that reads ahead in batches of increasing size. */
 final class SqliteCursor implements Cursor {
     private static final int MOST = 256;
 
@@ -74,7 +74,7 @@ final class SqliteCursor implements Cursor {
         return here != null;
     }
 
-    /** The row with this key is there, because the one before says so. */
+    /** Moves to the row with the given key. The row must exist, because its predecessor links to it. */
     private boolean standOn(byte[] key) {
         here = null;
         ahead = new Reader.Found[0];

@@ -20,7 +20,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-/** The engine: one SQLite file with a write-ahead log, one connection that writes, and some that read. */
+/** The storage engine: one SQLite file in WAL mode, with one writer connection and several readers. */
 final class SqliteStore implements BaseStore {
     private static final int PAGES_AT_A_TIME = 1000;
 
@@ -32,7 +32,7 @@ final class SqliteStore implements BaseStore {
     private final Connection writer;
     private final List<Table> tables;
     private final Moments moments;
-    /** Held by whoever writes to the file. */
+    /** The lock that guards all writes to the file. */
     private final Object writing = new Object();
 
     private volatile long inUse;
@@ -125,14 +125,14 @@ final class SqliteStore implements BaseStore {
         }
     }
 
-    /** The log can begin anew once nobody reads from it, so new views are moved to the file alone. */
+    /** Checkpoints the WAL and moves new views to the database file, so that the WAL can restart once it is unused. */
     private void emptyLog(boolean truncate) throws SQLException {
         writer.setAutoCommit(true);
         try (Statement statement = writer.createStatement()) {
             statement.execute("PRAGMA wal_checkpoint(PASSIVE)");
             moments.show();
             if (truncate) {
-                // Without waiting for views that are still open: the next time will do.
+                // Do not wait for open views. If any remain, a later call truncates the WAL.
                 statement.execute("PRAGMA busy_timeout = 0");
                 statement.execute("PRAGMA wal_checkpoint(TRUNCATE)");
                 statement.execute("PRAGMA busy_timeout = 5000");
@@ -157,7 +157,7 @@ final class SqliteStore implements BaseStore {
         return size(file) + size(log);
     }
 
-    /** The log comes and goes. */
+    /** Returns the size of a file, or 0 on failure, since the WAL does not always exist. */
     private static long size(Path path) {
         try {
             return Files.size(path);
@@ -212,7 +212,7 @@ final class SqliteStore implements BaseStore {
     public void reclaim() {
         try {
             while (!freeSomePages()) {
-                // Writes get their turn between two rounds.
+                // The lock is released between rounds, so that writes can proceed.
                 Thread.onSpinWait();
             }
             synchronized (writing) {
@@ -224,11 +224,11 @@ final class SqliteStore implements BaseStore {
         }
     }
 
-    /** Returns whether none are left. */
+    /** Releases a batch of free pages. Returns true if none remain. */
     private boolean freeSomePages() throws SQLException {
         synchronized (writing) {
             try (Statement statement = writer.createStatement()) {
-                // execute() would free one page, and leave the statement open.
+                // execute() would free only one page and leave the statement open.
                 statement.executeUpdate("PRAGMA incremental_vacuum(" + PAGES_AT_A_TIME + ")");
                 writer.commit();
                 boolean none = Database.number(statement, "PRAGMA freelist_count") == 0;
@@ -251,7 +251,7 @@ final class SqliteStore implements BaseStore {
                 mark;
                 writer;
                 moments) {
-            // Each is closed, whatever the others say.
+            // Closes every resource, even if closing another one throws.
         } catch (SQLException e) {
             throw Sql.failure(file, e);
         } catch (IOException e) {

@@ -6,7 +6,7 @@ import dev.quoin.backend.support.layered.BaseView;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** A view of one moment. */
+/** A read-only view of one snapshot. */
 final class SqliteView implements BaseView {
     private final Moments moments;
     private final Path file;

@@ -10,8 +10,8 @@ import java.sql.SQLException;
 import java.util.Arrays;
 
 /**
- * Writes to one table, in the order of their keys. A new row is held back until the one behind it is known, so that
- * rows that follow each other are written once.
+ * Applies writes to one table in key order. A new row is buffered until its successor is known, so that each of several
+ * consecutive new rows is written only once.
  */
 final class TableWriter implements Memtable.Visitor, AutoCloseable {
     private final Path file;
@@ -98,7 +98,7 @@ final class TableWriter implements Memtable.Visitor, AutoCloseable {
         heldValue = value;
     }
 
-    /** Writes the row that was held back. */
+    /** Writes the buffered row, if any. */
     void flush() throws SQLException {
         if (held != null) {
             insert.setBytes(1, held.key());

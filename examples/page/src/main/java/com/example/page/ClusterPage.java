@@ -9,7 +9,7 @@ import dev.quoin.api.transport.Pages;
 import dev.quoin.api.transport.PagesProvider;
 import java.util.Map;
 
-/** A page at {@code /cluster}, on every port where clients are served over HTTP. The browser asks the JSON API. */
+/** Serves a page at {@code /cluster} on every HTTP client port. The browser fetches the data from the JSON API. */
 public final class ClusterPage implements PagesProvider {
     private static final String HTML = """
             <!doctype html>
@@ -42,7 +42,7 @@ public final class ClusterPage implements PagesProvider {
         return "A page at /cluster that shows the members.";
     }
 
-    /** The flag is {@code --cluster-page-title}. */
+    /** Declares the flag {@code --cluster-page-title}. */
     @Override
     public ConfigSpec configSpec() {
         return ConfigSpec.builder()

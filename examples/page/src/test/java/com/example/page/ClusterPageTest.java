@@ -10,7 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 
-/** The kit, and the page as a browser gets it from a node. */
+/** Runs the conformance kit, and fetches the page from a running node. */
 class ClusterPageTest extends PagesConformance {
     @Override
     protected PagesProvider provider() {
@@ -23,7 +23,7 @@ class ClusterPageTest extends PagesConformance {
     }
 
     @Test
-    void aNodeServesIt() throws Exception {
+    void nodeServesPage() throws Exception {
         try (QuoinServer node = QuoinServer.builder()
                         .flags("--transport=grpc,http,cluster-page", "--cluster-page-title=a <b> cluster")
                         .start();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Programs that take turns. */
+/** Tests coordination between clients with locks, elections and watches. */
 class CoordinationTest {
     @RegisterExtension
     static final EtcdClusterExtension CLUSTER = SharedCluster.extension();
@@ -41,7 +41,7 @@ class CoordinationTest {
     }
 
     @Test
-    void aLockIsHandedOver() throws Exception {
+    void nextWaiterAcquiresLockAfterUnlock() throws Exception {
         Lock locks = client.getLockClient();
         ByteSequence first = locks.lock(bytes("door"), lease()).get().getKey();
         CompletableFuture<LockResponse> second = locks.lock(bytes("door"), lease());
@@ -51,7 +51,7 @@ class CoordinationTest {
     }
 
     @Test
-    void anElectionHasOneWinnerAtATime() throws Exception {
+    void electionHasOneLeaderAtATime() throws Exception {
         Election elections = client.getElectionClient();
         CampaignResponse first =
                 elections.campaign(bytes("chair"), lease(), bytes("alice")).get();
@@ -67,7 +67,7 @@ class CoordinationTest {
     }
 
     @Test
-    void aWatchOutlivesTheLeader() throws Exception {
+    void watchSurvivesLeaderLoss() throws Exception {
         ByteSequence bell = bytes("bell");
         CompletableFuture<String> heard = new CompletableFuture<>();
         long now = client.getKVClient().get(bell).get().getHeader().getRevision();

@@ -12,7 +12,7 @@ import io.etcd.jetcd.Client;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A greeting outlives the faults of members. The next test finds all of them mended. */
+/** Tests that a key survives member failures. The extension removes all faults before each test. */
 class GreetingsTest {
     private static final ByteSequence KEY = bytes("greeting");
 
@@ -29,7 +29,7 @@ class GreetingsTest {
     }
 
     @Test
-    void survivesARestartOfAll() throws Exception {
+    void survivesClusterRestart() throws Exception {
         try (Client client = SharedCluster.client(CLUSTER)) {
             client.getKVClient().put(KEY, bytes("again")).get();
             CLUSTER.restart();
@@ -38,7 +38,7 @@ class GreetingsTest {
     }
 
     @Test
-    void changesWhileTheOldLeaderIsCutOff() throws Exception {
+    void acceptsWritesWhileOldLeaderIsIsolated() throws Exception {
         QuoinCluster cluster = CLUSTER.cluster();
         QuoinServer cutOff = cluster.leader();
         cluster.isolate(cutOff);

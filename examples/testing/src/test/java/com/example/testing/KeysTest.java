@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Reads, writes and watches. */
+/** Tests reads, writes and watches. */
 class KeysTest {
     @RegisterExtension
     static final EtcdClusterExtension CLUSTER = SharedCluster.extension();
@@ -42,7 +42,7 @@ class KeysTest {
     }
 
     @Test
-    void theLastPieceIsSoldOnce() throws Exception {
+    void transactionSellsLastItemOnlyOnce() throws Exception {
         keys.put(bytes("stock"), bytes("1")).get();
         assertThat(sellTheLast()).isTrue();
         assertThat(sellTheLast()).isFalse();
@@ -59,7 +59,7 @@ class KeysTest {
     }
 
     @Test
-    void aPrefixListsItsKeysInOrder() throws Exception {
+    void prefixQueryReturnsKeysInOrder() throws Exception {
         for (String key : new String[] {"shelf/b", "shelf/a", "shelves"}) {
             keys.put(bytes(key), bytes("")).get();
         }
@@ -70,7 +70,7 @@ class KeysTest {
     }
 
     @Test
-    void aKeyGoesWithItsLease() throws Exception {
+    void revokingLeaseDeletesKey() throws Exception {
         long lease = client.getLeaseClient().grant(60).get().getID();
         keys.put(bytes("session"), bytes("open"), PutOption.builder().withLeaseId(lease).build())
                 .get();
@@ -78,9 +78,9 @@ class KeysTest {
         assertThat(keys.get(bytes("session")).get().getKvs()).isEmpty();
     }
 
-    /** From a revision on, so that it does not matter when the watch begins. */
+    /** The watch starts at a fixed revision, so the result does not depend on when it is established. */
     @Test
-    void aWatchSeesEachChange() throws Exception {
+    void watchReceivesEveryChange() throws Exception {
         ByteSequence price = bytes("price");
         long first = keys.put(price, bytes("1")).get().getHeader().getRevision();
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();

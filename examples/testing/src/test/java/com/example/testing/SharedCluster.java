@@ -7,7 +7,8 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 
 /**
- * One cluster of three for all classes, because its start takes longer than most tests. Each test has keys of its own.
+ * Provides one three-member cluster for all test classes, because starting it takes longer than most tests. Each test
+ * uses its own keys.
  */
 final class SharedCluster {
     private SharedCluster() {}
