@@ -1,4 +1,4 @@
-/** Parts that most storage backends need. A library: a backend that uses it may bundle it. */
+/** Building blocks for storage backends. This is a library, which a backend may bundle. */
 module dev.quoin.backend.support {
     requires static org.jspecify;
     requires transitive dev.quoin.api;

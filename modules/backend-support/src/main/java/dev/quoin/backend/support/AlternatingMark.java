@@ -9,16 +9,15 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small durable record at the beginning of a file: a number that grows with each write, and a value. Two slots of
- * 4096 bytes are written by turns, so a write that is torn by a crash damages one slot and leaves the record before it
- * in the other.
+ * A small durable record at the start of a file, made of a sequence number and a value. Writes alternate between two
+ * slots of 4096 bytes, so a torn write damages one slot and leaves the previous record intact in the other.
  *
- * <p>A slot holds, big-endian: magic (8 bytes), format (4), number (8), value (8), CRC-32C of these 28 bytes (4).
+ * <p>Slot layout, big-endian: magic (8 bytes), format (4), number (8), value (8), CRC-32C of these 28 bytes (4).
  *
- * <p>For one thread at a time.
+ * <p>Not thread-safe.
  */
 public final class AlternatingMark {
-    /** Bytes of the file that the two slots take. */
+    /** Size of the two slots together, in bytes. */
     public static final int BYTES = 2 * 4096;
 
     private static final int SLOT = BYTES / 2;
@@ -31,19 +30,19 @@ public final class AlternatingMark {
     private final int format;
 
     /**
-     * A record.
+     * The record in one slot.
      *
-     * @param number grows with each write, and is 0 or more
-     * @param value the value
+     * @param number the sequence number, which is non-negative and increases with each write
+     * @param value the stored value
      */
     public record Mark(long number, long value) {}
 
     /**
-     * Keeps its slots in an open file, which stays the caller's to close.
+     * Creates a mark in an open file. The caller remains responsible for closing the channel.
      *
-     * @param file the name of the file, for messages
+     * @param file the file name, for error messages
      * @param magic the first bytes of each slot
-     * @param format the version of the file's format; another one is refused
+     * @param format the file format version; any other version is rejected on read
      */
     public AlternatingMark(Path file, FileChannel channel, long magic, int format) {
         this.file = file;
@@ -53,9 +52,9 @@ public final class AlternatingMark {
     }
 
     /**
-     * The newest record that is whole, or null when neither is.
+     * Returns the newest intact record, or null if neither slot is intact.
      *
-     * @throws StorageException of kind CORRUPT when the file has another format
+     * @throws StorageException of kind CORRUPT if the file has a different format version
      */
     public @Nullable Mark read() throws IOException {
         Mark even = read(0);
@@ -79,7 +78,7 @@ public final class AlternatingMark {
         return new Mark(buffer.getLong(12), buffer.getLong(20));
     }
 
-    /** Writes a record over the older of the two. The record is durable on return. */
+    /** Overwrites the older of the two records. The new record is durable when this method returns. */
     public void write(Mark mark) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(LENGTH)
                 .putLong(magic)

@@ -4,14 +4,14 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The order of keys, and their limits. */
+/** Key ordering and key size limits. */
 public final class Bytes {
-    /** The most bytes that a key has. */
+    /** Maximum key length, in bytes. */
     public static final int MAX_KEY = 65_535;
 
     private Bytes() {}
 
-    /** Compares as unsigned bytes, the shorter first. The buffer counts from position 0 to its limit. */
+    /** Compares two keys lexicographically as unsigned bytes. The buffer is read from index 0 to its limit. */
     public static int compare(ByteBuffer a, byte[] b) {
         int length = Math.min(a.limit(), b.length);
         for (int i = 0; i < length; i++) {
@@ -23,26 +23,26 @@ public final class Bytes {
         return a.limit() - b.length;
     }
 
-    /** A copy of what a buffer holds from position 0 to its limit. */
+    /** Returns a copy of the buffer's bytes from index 0 to its limit. */
     public static byte[] copy(ByteBuffer buffer) {
         byte[] bytes = new byte[buffer.limit()];
         buffer.get(0, bytes);
         return bytes;
     }
 
-    /** Fails for a key that is empty or too long. */
+    /** Throws {@link IllegalArgumentException} if the key is empty or too long. */
     public static void checkKey(byte[] key) {
         if (key.length == 0 || key.length > MAX_KEY) {
             throw new IllegalArgumentException("a key has 1 to 65535 bytes, not " + key.length);
         }
     }
 
-    /** The greater of a key and a bound that may be missing. */
+    /** Returns the greater of the key and the bound, or the key if the bound is null. */
     public static byte[] atLeast(byte[] key, byte @Nullable [] bound) {
         return bound != null && Arrays.compareUnsigned(key, bound) < 0 ? bound : key;
     }
 
-    /** The smaller of a key and a bound that may be missing. */
+    /** Returns the smaller of the key and the bound, or the key if the bound is null. */
     public static byte[] atMost(byte[] key, byte @Nullable [] bound) {
         return bound != null && Arrays.compareUnsigned(key, bound) > 0 ? bound : key;
     }

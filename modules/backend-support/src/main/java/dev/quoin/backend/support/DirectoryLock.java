@@ -15,15 +15,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock on a file: one owner at a time, in this process and among all others. The operating system ends the lock with
- * the process, so a crash leaves none behind; the file itself stays.
+ * A file lock that is exclusive both within this process and across processes. The operating system releases the lock
+ * when the process exits, so a crash leaves no stale lock. The lock file is not deleted.
  */
 public final class DirectoryLock implements AutoCloseable {
     private static final String NAME = "LOCK";
 
     /**
-     * The files that this process has locked. Closing any channel of a file drops the process's locks on it, so a file
-     * in here must not even be opened.
+     * The files that this process has locked. Closing any channel to a file releases all of the process's locks on it,
+     * so a file in this set must not be opened again.
      */
     private static final Set<Object> HELD = ConcurrentHashMap.newKeySet();
 
@@ -38,10 +38,9 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Locks a store's directory by the file LOCK in it.
+     * Locks a store's directory through its LOCK file.
      *
-     * @throws StorageException of kind LOCKED when another owner has the lock, of kind IO when the file cannot be
-     *     opened
+     * @throws StorageException of kind LOCKED if the lock is already held, or of kind IO if the file cannot be opened
      */
     public static DirectoryLock acquire(Path directory) {
         Path file = directory.resolve(NAME);
@@ -57,9 +56,9 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Locks a file, which is created if it is missing.
+     * Locks a file, creating it if necessary.
      *
-     * @return null when another owner has the lock
+     * @return the lock, or null if it is already held
      */
     public static @Nullable DirectoryLock tryAcquire(Path file) throws IOException {
         Object key = keyOf(file);
@@ -91,12 +90,12 @@ public final class DirectoryLock implements AutoCloseable {
         return null;
     }
 
-    /** What the file is, by whatever name: an existing one is not opened for that. */
+    /** Returns an identity for the file that is independent of its path. Does not open an existing file. */
     private static Object keyOf(Path file) throws IOException {
         try {
             Files.createFile(file);
         } catch (FileAlreadyExistsException e) {
-            // as after every start but the first
+            // Expected on every start except the first.
         }
         Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
         return key == null ? file.toRealPath() : key;

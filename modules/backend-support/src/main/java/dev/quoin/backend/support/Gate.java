@@ -5,11 +5,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows what is open on a store, so that closing the store can end it. Native memory must not be freed under a running
- * call, and a call must not start on freed memory: each {@link Guarded} is ended by the gate between two of its calls,
- * and fails cleanly from then on.
+ * Tracks the open views and transactions of a store, so that closing the store can end them.
  *
- * <p>Safe for any thread. The gate's monitor guards registration; engines may use it for what is shared between views.
+ * <p>Invariant: native memory is never freed during a call, and no call starts on freed memory. The gate ends each
+ * {@link Guarded} only between calls, and later calls on it throw an exception.
+ *
+ * <p>Thread-safe. The gate's monitor guards registration. Engines may also use it to guard state that views share.
  */
 public final class Gate {
     private static final long WAIT_NANOS = 20_000;
@@ -18,12 +19,12 @@ public final class Gate {
     private @Nullable Guarded head;
     private volatile boolean closed;
 
-    /** Guards a store that messages call by this name, such as its directory. */
+    /** Creates a gate for a store. Error messages identify the store by the given name, such as its directory. */
     public Gate(String store) {
         this.store = store;
     }
 
-    /** Fails when the store is closed. */
+    /** Throws a {@link StorageException} of kind CLOSED if the store is closed. */
     public void check() {
         if (closed) {
             throw closedException();
@@ -61,9 +62,9 @@ public final class Gate {
     }
 
     /**
-     * Lets nothing in from now on, and ends all that is open, waiting for calls that are running.
+     * Rejects further registrations and ends all open views and transactions, waiting for running calls to finish.
      *
-     * @return false when it was closed already
+     * @return false if the gate was already closed
      */
     public boolean close() {
         synchronized (this) {
@@ -72,7 +73,7 @@ public final class Gate {
             }
             closed = true;
         }
-        // without the monitor while waiting, because a running call may need it to come to its end
+        // Wait without holding the monitor, because a running call may need it to finish.
         while (!endAll()) {
             LockSupport.parkNanos(WAIT_NANOS);
         }

@@ -6,8 +6,9 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something open on a store: a view or a transaction with its cursors. Each call on it runs between {@link #enter} and
- * {@link #exit}; what it holds is released exactly once, between two calls, by its user or by the {@link Gate}.
+ * Base class of an open view or transaction, including its cursors. Each call runs between {@link #enter} and
+ * {@link #exit}, on one thread at a time. Resources are released exactly once and never during a call, either by the
+ * user or by the {@link Gate}.
  */
 public abstract class Guarded {
     private static final VarHandle STATE;
@@ -31,24 +32,24 @@ public abstract class Guarded {
     @Nullable
     Guarded previous;
 
-    @SuppressWarnings("UnusedVariable") // through the handle
+    @SuppressWarnings("UnusedVariable") // accessed through the VarHandle
     private volatile int state;
 
-    /** Not yet known to the gate: call {@link #open} when there is something to release. */
+    /** Creates an unregistered instance. Call {@link #open} once it holds resources to release. */
     protected Guarded(Gate gate) {
         this.gate = gate;
     }
 
-    /** Registers with the gate; fails when the store is closed. */
+    /** Registers with the gate. Throws if the store is closed. */
     protected final void open() {
         gate.add(this);
     }
 
     /**
-     * Before each call.
+     * Marks the start of a call.
      *
-     * @throws StorageException of kind CLOSED after the end
-     * @throws IllegalStateException when another thread is inside
+     * @throws StorageException of kind CLOSED if this instance has ended
+     * @throws IllegalStateException if another thread is in a call
      */
     protected final void enter() {
         if (!STATE.compareAndSet(this, IDLE, BUSY)) {
@@ -56,22 +57,22 @@ public abstract class Guarded {
         }
     }
 
-    /** Fails as {@link #enter} does, for a call that needs nothing that could be released. */
+    /** Throws if this instance has ended. Replaces {@link #enter} in calls that use no releasable resource. */
     protected final void check() {
         if ((int) STATE.getAcquire(this) == ENDED) {
             refuse();
         }
     }
 
-    /** After each call, whatever its outcome. */
+    /** Marks the end of a call. Must be called even if the call failed. */
     protected final void exit() {
         STATE.setRelease(this, IDLE);
     }
 
     /**
-     * Before a call that has nothing to do after the end, such as closing a cursor.
+     * Marks the start of a call that is a no-op once this instance has ended, such as closing a cursor.
      *
-     * @return false after the end
+     * @return false if this instance has ended
      */
     protected final boolean tryEnter() {
         if (STATE.compareAndSet(this, IDLE, BUSY)) {
@@ -92,7 +93,7 @@ public abstract class Guarded {
                 : new StorageException(StorageException.Kind.CLOSED, "the view is closed");
     }
 
-    /** Ends this, once; may be repeated. */
+    /** Ends this instance and releases its resources. Idempotent. */
     protected final void end() {
         synchronized (gate) {
             if (!tryEnd() && (int) STATE.getAcquire(this) == BUSY) {
@@ -101,7 +102,7 @@ public abstract class Guarded {
         }
     }
 
-    /** Under the monitor of the gate. */
+    /** Ends this instance if it is idle. The caller must hold the gate's monitor. */
     final boolean tryEnd() {
         if (!STATE.compareAndSet(this, IDLE, ENDED)) {
             return false;
@@ -114,6 +115,6 @@ public abstract class Guarded {
         return true;
     }
 
-    /** Frees what is held, under the monitor of the gate: must not block. */
+    /** Releases the resources. Runs under the gate's monitor, so it must not block. */
     protected abstract void release();
 }

@@ -1,14 +1,14 @@
 package dev.quoin.backend.support;
 
-/** Counts calls and the time they took. Written by one thread at a time, read by any. */
+/** Counts calls and their total duration. Thread-safe: updates are serialized, and reads take no lock. */
 public final class Meter {
     private volatile long count;
     private volatile long nanos;
 
-    /** Begins at zero. */
+    /** Creates a meter with zero counts. */
     public Meter() {}
 
-    /** Counts a call that began at this reading of {@link System#nanoTime}. */
+    /** Records a call that started at the given {@link System#nanoTime} value and ends now. */
     public synchronized void since(long start) {
         count++;
         nanos += System.nanoTime() - start;
@@ -19,7 +19,7 @@ public final class Meter {
         return count;
     }
 
-    /** Returns the time that the calls took, in nanoseconds. */
+    /** Returns the total duration of the calls, in nanoseconds. */
     public long nanos() {
         return nanos;
     }

@@ -4,18 +4,18 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 
 /**
- * One buffer that is moved over native memory, for a scan that looks at one record after the other: a buffer for each
- * would be garbage. A buffer covers two gigabytes at most, so another one is made when a record lies outside;
- * neighbours seldom do. For one thread.
+ * A reusable buffer over native memory, which lets a scan read records without allocating a buffer for each. A buffer
+ * covers at most 2 GiB, so a new one is created if a record is outside the current range. That is rare for adjacent
+ * records. Not thread-safe.
  */
 public final class MovingWindow {
-    /** The most that a segment gives as a buffer. */
+    /** Maximum size of a buffer that a memory segment can provide. */
     private static final long LARGEST = Integer.MAX_VALUE - 8;
 
-    /** Room for records that lie before the first one, in another block. */
+    /** Margin before the first record, for later records that are in a block at a lower address. */
     private static final long BEFORE = 1L << 29;
 
-    /** Until the first record: most cursors look at few and never need a window. */
+    /** Placeholder until the first record is read. Most cursors read few records and never need a window. */
     private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 
     private final MemorySegment memory;
@@ -23,12 +23,12 @@ public final class MovingWindow {
     private long from;
     private long to;
 
-    /** Moves over some memory. */
+    /** Creates a window over the given memory. */
     public MovingWindow(MemorySegment memory) {
         this.memory = memory;
     }
 
-    /** Returns a buffer whose position and limit mark some bytes of the memory. The next call moves the same buffer. */
+    /** Returns a buffer whose position and limit delimit the given range. The next call reuses the buffer. */
     public ByteBuffer at(long offset, int length) {
         if (offset < from || offset + length > to) {
             from = Math.max(0, offset - BEFORE);

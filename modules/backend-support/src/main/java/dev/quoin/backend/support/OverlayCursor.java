@@ -7,8 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges pending writes over a cursor. While it moves forward, the base stands on the first record at or after the
- * current key that has not been passed; backward, on the last one at or before it. A turn seeks anew.
+ * A cursor that merges pending writes with the records of a base cursor.
+ *
+ * <p>Invariant: when moving forward, the base is positioned on the first unconsumed record at or after the current key.
+ * When moving backward, it is on the last such record at or before the current key. A change of direction repositions
+ * the base with a seek.
  */
 public final class OverlayCursor implements Cursor {
     private final Cursor base;
@@ -18,13 +21,13 @@ public final class OverlayCursor implements Cursor {
     private boolean onBase;
     private boolean forward;
     private byte @Nullable [] key;
-    /** Null while the record is the base's. */
+    /** The current pending value, or null if the current record comes from the base. */
     private byte @Nullable [] written;
 
     /**
-     * Merges writes over a base with the same bounds.
+     * Creates a cursor over writes and a base cursor that have the same bounds.
      *
-     * @param check fails when what both belong to has ended; called before each move
+     * @param check called before each move; throws if the owning view or transaction has ended
      */
     public OverlayCursor(Cursor base, Runnable check, Writes writes) {
         this.base = base;

@@ -8,45 +8,45 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes of one transaction, in order, before the engine gets them. Keeps the arrays that it is given. For one
- * thread.
+ * Buffers the writes of one transaction in key order until they are passed to the engine. Retains the given arrays
+ * without copying them. Not thread-safe.
  *
- * <p>Most engines are told a transaction's writes in one go at the commit: that costs one call into native code instead
- * of one for each write, and leaves the engine untouched by a transaction that is given up.
+ * <p>Most engines receive all writes at once on commit. This takes one native call instead of one per write, and an
+ * aborted transaction never reaches the engine.
  */
 public final class PendingWrites {
-    /** Stands in the place of a value for a key that is to be removed. Compare by identity. */
+    /** Tombstone value that marks a deleted key. Compare by identity. */
     public static final byte[] REMOVED = new byte[0];
 
     private final @Nullable NavigableMap<byte[], byte[]>[] tables;
 
-    /** Collects writes to tables with ordinals below a number. */
+    /** Creates an empty buffer for tables whose ordinals are less than {@code tables}. */
     @SuppressWarnings({"unchecked", "rawtypes"})
     public PendingWrites(int tables) {
         this.tables = new NavigableMap[tables];
     }
 
-    /** Sets a value. */
+    /** Sets the value of a key. */
     public void put(Table table, byte[] key, byte[] value) {
         Bytes.checkKey(key);
-        // never the array that stands for a removal
+        // An empty value must not be the same array as the tombstone.
         map(table).put(key, value == REMOVED ? new byte[0] : value);
     }
 
-    /** Removes a key. */
+    /** Deletes a key. */
     public void delete(Table table, byte[] key) {
         if (key.length > 0 && key.length <= Bytes.MAX_KEY) {
             map(table).put(key, REMOVED);
         }
     }
 
-    /** The value written last, {@link #REMOVED}, or null when the key was not written. */
+    /** Returns the latest value written, {@link #REMOVED} for a deleted key, or null if the key was not written. */
     public byte @Nullable [] find(Table table, byte[] key) {
         NavigableMap<byte[], byte[]> map = tables[table.ordinal()];
         return map == null ? null : map.get(key);
     }
 
-    /** The writes to the table with an ordinal, by key; null when there are none. */
+    /** Returns the writes to the table with the given ordinal, sorted by key, or null if there are none. */
     public @Nullable NavigableMap<byte[], byte[]> of(int ordinal) {
         return tables[ordinal];
     }
@@ -57,10 +57,11 @@ public final class PendingWrites {
     }
 
     /**
-     * A cursor that shows these writes, and later ones, over the records of another one.
+     * Returns a cursor that overlays these writes, including later ones, on the records of a base cursor.
      *
-     * @param base over the same table and bounds; closed with the cursor returned, and possibly that cursor itself
-     * @param check fails when the transaction has ended; called before each move
+     * @param base a cursor over the same table and bounds; it is closed with the returned cursor, and may itself be
+     *     returned
+     * @param check called before each move; throws if the transaction has ended
      */
     public Cursor over(Cursor base, Runnable check, Table table, byte @Nullable [] from, byte @Nullable [] to) {
         boolean empty = from != null && to != null && Arrays.compareUnsigned(from, to) >= 0;

@@ -5,11 +5,11 @@ import dev.quoin.api.storage.StorageException.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Errors in the form of the contract: a kind, and one line that names the file. */
+/** Creates exceptions as the storage contract requires them: a kind, and a one-line message that names the file. */
 public final class StorageErrors {
     private StorageErrors() {}
 
-    /** Makes the error for a refusal of the operating system. A full disk has a kind of its own. */
+    /** Converts an I/O error to an exception of kind FULL if the disk is full, or of kind IO otherwise. */
     public static StorageException of(Path file, IOException e) {
         String message = String.valueOf(e.getMessage()).replace('\n', ' ');
         boolean full = message.contains("No space left") || message.contains("quota exceeded");
@@ -17,7 +17,7 @@ public final class StorageErrors {
         return new StorageException(full ? Kind.FULL : Kind.IO, named, e);
     }
 
-    /** Makes the error for a file that is not as it was written. */
+    /** Creates an exception of kind CORRUPT for a damaged file. */
     public static StorageException corrupt(Path file, String what) {
         return new StorageException(Kind.CORRUPT, file + ": " + what);
     }

@@ -8,11 +8,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that every store needs between its opening and its end: the gate for its views, the slot for its one
- * writer, its two indexes, the meters of its commits and syncs, and a lock that lets the store close only between two
- * calls.
+ * Lifecycle state that every open store needs: the gate for its views, the slot for its single writer, the applied and
+ * durable indexes, the commit and sync meters, and a lock that keeps the store from closing during a call.
  *
- * <p>Views and transactions are {@link Guarded} by the gate. All other calls of a store run inside {@link #during}.
+ * <p>Views and transactions are {@link Guarded} by the gate. All other calls on a store run inside {@link #during}.
  */
 public final class StoreLife {
     private final Gate gate;
@@ -22,14 +21,14 @@ public final class StoreLife {
     private volatile long appliedIndex;
     private volatile long durableIndex;
     private @Nullable WriteTxn writer;
-    /** The owner knows that the last sync found no room. */
+    /** True if the last sync reported a full disk to the caller. */
     private volatile boolean toldFull;
 
     /**
-     * Begins the life of a store that was just opened.
+     * Creates the state for a newly opened store.
      *
-     * @param store the name by which error messages call the store, such as its directory
-     * @param index the applied index that the store was opened with, which is also its durable index
+     * @param store the name of the store in error messages, such as its directory
+     * @param index the applied index at open, which is also the durable index
      */
     public StoreLife(String store, long index) {
         gate = new Gate(store);
@@ -37,26 +36,26 @@ public final class StoreLife {
         durableIndex = index;
     }
 
-    /** The gate that guards the views of this store. */
+    /** Returns the gate that guards the views of this store. */
     public Gate gate() {
         return gate;
     }
 
-    /** Counts the commits. */
+    /** Returns the commit meter. */
     public Meter commits() {
         return commits;
     }
 
-    /** Counts the syncs. */
+    /** Returns the sync meter. */
     public Meter syncs() {
         return syncs;
     }
 
     /**
-     * Opens the write transaction, if no other is open.
+     * Opens the store's single write transaction.
      *
-     * @param opener opens it, under the monitor of the gate
-     * @throws IllegalStateException when another one is open
+     * @param opener creates the transaction; runs under the gate's monitor
+     * @throws IllegalStateException if a write transaction is already open
      */
     public WriteTxn begin(Supplier<? extends WriteTxn> opener) {
         synchronized (gate) {
@@ -70,15 +69,15 @@ public final class StoreLife {
         }
     }
 
-    /** Frees the slot of the writer. Called by the end of the transaction, under the monitor of the gate. */
+    /** Frees the writer slot. Must be called under the gate's monitor when the transaction ends. */
     public void writerEnded() {
         writer = null;
     }
 
     /**
-     * Checks the index of a commit.
+     * Validates the index of a commit.
      *
-     * @throws IllegalArgumentException when it is smaller than that of the commit before
+     * @throws IllegalArgumentException if it is less than the index of the previous commit
      */
     public void checkIndex(long index) {
         if (index < appliedIndex) {
@@ -92,34 +91,34 @@ public final class StoreLife {
         appliedIndex = index;
     }
 
-    /** Sets the index of the last commit that is durable, which never goes back. */
+    /** Advances the durable index. The durable index never decreases. */
     public synchronized void durable(long index) {
         durableIndex = Math.max(durableIndex, index);
     }
 
-    /** The index of the last commit. Fails when the store is closed. */
+    /** Returns the index of the last commit. Throws if the store is closed. */
     public long appliedIndex() {
         gate.check();
         return appliedIndex;
     }
 
-    /** The index of the last commit that is durable. Fails when the store is closed. */
+    /** Returns the index of the last durable commit. Throws if the store is closed. */
     public long durableIndex() {
         gate.check();
         return durableIndex;
     }
 
-    /** The index of the last commit, also while the store closes. */
+    /** Returns the index of the last commit, even while the store is closing. */
     public long lastApplied() {
         return appliedIndex;
     }
 
-    /** The index of the last commit that is durable, also while the store closes. */
+    /** Returns the index of the last durable commit, even while the store is closing. */
     public long lastDurable() {
         return durableIndex;
     }
 
-    /** Runs a call of the store; the store does not close before the call has ended. Fails when the store is closed. */
+    /** Runs a call and keeps the store from closing until it returns. Throws if the store is closed. */
     public <T> T during(Supplier<T> call) {
         life.readLock().lock();
         try {
@@ -130,7 +129,7 @@ public final class StoreLife {
         }
     }
 
-    /** Runs a sync like any other {@linkplain #during call}. */
+    /** Runs a sync as a {@linkplain #during guarded call}, and records whether it failed on a full disk. */
     public long sync(Supplier<Long> flush) {
         try {
             long durable = during(flush);
@@ -153,12 +152,11 @@ public final class StoreLife {
     }
 
     /**
-     * Closes the store, once: ends its views, then waits for running calls, then flushes and frees. Later calls do
-     * nothing.
+     * Closes the store: ends its views, waits for running calls, flushes, and frees its resources. Idempotent.
      *
-     * @param interrupt cuts running calls short, before they are waited for
-     * @param flush makes the last commits durable; for lack of room this may fail, when a sync has said so before
-     * @param free frees the store, also when the flush fails
+     * @param interrupt cancels running calls; runs before the wait
+     * @param flush makes the last commits durable; a full-disk error is ignored if the last sync already reported one
+     * @param free frees the store's resources; runs even if the flush fails
      */
     public void close(Runnable interrupt, Runnable flush, Runnable free) {
         if (!gate.close()) {

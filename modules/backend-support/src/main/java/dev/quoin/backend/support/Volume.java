@@ -3,9 +3,9 @@ package dev.quoin.backend.support;
 import java.io.File;
 import java.nio.file.Path;
 
-/** What the volume of a store can still take. */
+/** Computes the free space that a store may use on its volume. */
 public final class Volume {
-    /** Kept back, so that there is room to delete and to compact; on a small volume a share of it. */
+    /** Space reserved for deletions and compaction. A small volume reserves a fraction of its size instead. */
     private static final long KEPT_BYTES = 32L << 20;
 
     private static final long KEPT_SHARE = 8;
@@ -13,18 +13,18 @@ public final class Volume {
     private Volume() {}
 
     /**
-     * Returns how many bytes of new records a store can still take, less what is kept back for deletions; 0 when
-     * nothing is left beyond that.
+     * Returns the bytes available for new records, excluding the reserve for deletions, or 0 if only the reserve is
+     * left.
      *
-     * @param directory where the store lies
-     * @param free space in its files that is used before they grow
+     * @param directory the store's directory
+     * @param free free bytes inside the store's files, which are reused before the files grow
      */
     public static long room(Path directory, long free) {
         File folder = directory.toFile();
         return Math.max(0, folder.getUsableSpace() + free - kept(folder.getTotalSpace()));
     }
 
-    /** Returns how much of a volume, or of another bound, is kept back for deletions. */
+    /** Returns the bytes reserved for deletions, given the size of a volume or another size limit. */
     public static long kept(long size) {
         return Math.min(KEPT_BYTES, size / KEPT_SHARE);
     }

@@ -4,24 +4,24 @@ import java.util.Map;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes in the order of their keys, within the bounds of a cursor; a removal is {@link PendingWrites#REMOVED}. */
+/** Writes in key order, within the bounds of a cursor. A deletion has the value {@link PendingWrites#REMOVED}. */
 public interface Writes {
-    /** The first write. */
+    /** Returns the first write, or null if there is none. */
     Map.@Nullable Entry<byte[], byte[]> first();
 
-    /** The last write. */
+    /** Returns the last write, or null if there is none. */
     Map.@Nullable Entry<byte[], byte[]> last();
 
-    /** The first write whose key is {@code key} or greater. */
+    /** Returns the first write whose key is greater than or equal to {@code key}, or null if there is none. */
     Map.@Nullable Entry<byte[], byte[]> ceiling(byte[] key);
 
-    /** The first write whose key is greater than {@code key}. */
+    /** Returns the first write whose key is greater than {@code key}, or null if there is none. */
     Map.@Nullable Entry<byte[], byte[]> higher(byte[] key);
 
-    /** The last write whose key is smaller than {@code key}. */
+    /** Returns the last write whose key is less than {@code key}, or null if there is none. */
     Map.@Nullable Entry<byte[], byte[]> lower(byte[] key);
 
-    /** Shows the writes of a map. */
+    /** Returns a view of the writes in a map. */
     static Writes of(NavigableMap<byte[], byte[]> map) {
         return new Writes() {
             @Override

@@ -1,7 +1,7 @@
 /**
- * Parts that most storage engines need, for authors of backends: the pending writes of a transaction with cursors that
- * show them over the committed records, the gate that lets a store close safely while views are open, and the meter
- * behind the statistics. Using them is free; the contract is in {@link dev.quoin.api.storage} alone.
+ * Building blocks for storage backends: a buffer for a transaction's pending writes, cursors that overlay those writes
+ * on committed records, a gate that lets a store close safely while views are open, and a meter for statistics. Their
+ * use is optional. Only {@link dev.quoin.api.storage} defines the contract.
  */
 @NullMarked
 package dev.quoin.backend.support;

@@ -30,14 +30,14 @@ class AlternatingMarkTest {
     }
 
     @Test
-    void aNewFileHasNoMark() throws IOException {
+    void newFileHasNoMark() throws IOException {
         try (FileChannel channel = open()) {
             assertThat(mark(channel).read()).isNull();
         }
     }
 
     @Test
-    void theLastMarkIsFoundAgain() throws IOException {
+    void readsLatestMarkAfterReopen() throws IOException {
         write(1, 10);
         write(2, 20);
         write(3, 30);
@@ -45,10 +45,10 @@ class AlternatingMarkTest {
     }
 
     @Test
-    void aTornWriteLeavesTheMarkBefore() throws IOException {
+    void tornWriteKeepsPreviousMark() throws IOException {
         write(1, 10);
         write(2, 20);
-        // number 2 lies in the first slot
+        // Mark 2 is in the first slot.
         damage(3);
         assertThat(read()).isEqualTo(new Mark(1, 10));
         damage(4096 + 12);
@@ -56,7 +56,7 @@ class AlternatingMarkTest {
     }
 
     @Test
-    void aDiskThatTakesAFewBytesAtATimeGetsAllOfThem() throws IOException {
+    void completesShortWrites() throws IOException {
         try (FileChannel channel = new ShortWrites(open(), 5)) {
             mark(channel).write(new Mark(7, -1));
         }
@@ -64,7 +64,7 @@ class AlternatingMarkTest {
     }
 
     @Test
-    void anotherFormatIsRefused() throws IOException {
+    void rejectsUnknownFormat() throws IOException {
         write(1, 10);
         try (FileChannel channel = open()) {
             assertThatThrownBy(() -> new AlternatingMark(file, channel, MAGIC, 2).read())

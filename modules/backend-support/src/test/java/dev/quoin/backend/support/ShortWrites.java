@@ -8,7 +8,7 @@ import java.nio.channels.FileLock;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 
-/** A file that takes a few bytes with each write, as an operating system may. */
+/** A file channel that writes only a few bytes per call, as an operating system may. */
 final class ShortWrites extends FileChannel {
     private final FileChannel file;
     private final int most;

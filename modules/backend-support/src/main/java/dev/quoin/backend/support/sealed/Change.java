@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Leads from one state to the next. New pages go to the backend below as they come, in transactions of a bounded size.
- * Nothing refers to them before the last one, which holds the new roots.
+ * A transition from one state to the next. New pages are written to the underlying backend as they are produced, in
+ * transactions of bounded size. They are unreachable until the last transaction stores the new roots.
  */
 final class Change implements AutoCloseable {
     private static final int PART_BYTES = 4 << 20;
@@ -35,7 +35,7 @@ final class Change implements AutoCloseable {
         return pages;
     }
 
-    /** Returns the number of the page. */
+    /** Writes the items as a new page and returns its page number. */
     long add(List<Item> items) {
         return add(Page.encode(items));
     }
@@ -53,7 +53,7 @@ final class Change implements AutoCloseable {
         return number;
     }
 
-    /** Stores a large value in pages of its own. */
+    /** Stores a large value in overflow pages. */
     Item addOutside(byte[] key, byte[] value) {
         long first = nextPage;
         for (int at = 0; at < value.length; at += Pages.PIECE_BYTES) {
@@ -62,7 +62,7 @@ final class Change implements AutoCloseable {
         return Item.outside(key, value.length, first);
     }
 
-    /** The next state does not have a page. */
+    /** Marks a page as unused in the next state. */
     void free(long page) {
         if (freedCount == freed.length) {
             freed = Arrays.copyOf(freed, 2 * freedCount);
@@ -77,10 +77,10 @@ final class Change implements AutoCloseable {
     }
 
     /**
-     * Makes the next state count; it is durable after the next sync.
+     * Commits the next state. It becomes durable with the next sync.
      *
-     * @param keys the keys of the next state
-     * @param oldest the oldest state that somebody may read
+     * @param keys the encryption keys of the next state
+     * @param oldest the sequence number of the oldest state that a reader may still use
      */
     State commit(List<Root> roots, long index, StoreKeys keys, Freed all, long oldest) {
         State next = before.next(nextPage, roots);

@@ -10,13 +10,13 @@ import java.util.Arrays;
 import java.util.Deque;
 
 /**
- * Pages that later states do not have. They are removed when nobody reads an earlier state any more. The lists are
- * stored, so that a crash leaves no page behind. For the writer.
+ * Pages that newer states no longer use. A page is deleted once no reader uses a state that contains it. The lists are
+ * persisted, so a crash leaks no pages. Accessed only by the writer.
  */
 final class Freed {
     private final Deque<Batch> batches = new ArrayDeque<>();
 
-    /** Pages that the states from one on do not have. */
+    /** Pages that are unused in the state with this sequence number and in all later states. */
     private record Batch(long sequence, long[] pages) {}
 
     static Freed read(ReadView view) {
@@ -39,7 +39,7 @@ final class Freed {
         batches.add(new Batch(sequence, pages));
     }
 
-    /** @param oldest the oldest state that somebody may read */
+    /** Deletes the pages that neither the state {@code oldest} nor any later state uses. */
     void remove(WriteTxn txn, long oldest) {
         for (Batch batch = batches.peek(); batch != null && batch.sequence <= oldest; batch = batches.peek()) {
             Arrays.stream(batch.pages).forEach(page -> txn.delete(Layout.PAGES, Pages.key(page)));

@@ -4,9 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A record as a page holds it, wherever its bytes are: the lengths of key (2 bytes) and value (4), the key, the value.
- * In a page above the leaves the key is the first one of another page, and the value that page's number. The length of
- * a value that lies outside the page has its highest bit set; then the value says where.
+ * An encoded page entry within a byte array: key length (2 bytes), value length (4), key, value.
+ *
+ * <p>In a branch page, the key is the first key of a child page and the value is the child's page number. If a value is
+ * stored in overflow pages, the highest bit of the value length is set and the value field holds its location.
  */
 record Item(byte[] source, int at, int size) {
     static final int PREFIX = 6;
@@ -16,7 +17,7 @@ record Item(byte[] source, int at, int size) {
         return make(key, value, 0);
     }
 
-    /** Of a value that begins at a page and goes on in the following ones. */
+    /** Creates an item for a value that is stored in consecutive overflow pages. */
     static Item outside(byte[] key, int length, long firstPage) {
         return make(
                 key,
@@ -37,7 +38,7 @@ record Item(byte[] source, int at, int size) {
         return new Item(bytes.array(), 0, bytes.capacity());
     }
 
-    /** Where a value lies that is not in its page. */
+    /** The location of a value that is stored in overflow pages. */
     record Outside(int length, long firstPage) {
         static final int BYTES = Integer.BYTES + Long.BYTES;
     }
@@ -58,7 +59,7 @@ record Item(byte[] source, int at, int size) {
         return Arrays.copyOfRange(source, at + PREFIX, valueAt());
     }
 
-    /** The number of a page below. */
+    /** Returns the child's page number. */
     long child() {
         return ByteBuffer.wrap(source).getLong(valueAt());
     }

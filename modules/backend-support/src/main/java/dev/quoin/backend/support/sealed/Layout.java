@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The tables of the backend below, and what stands where in them. */
+/** The tables and keys that the encrypted store uses in the underlying backend. */
 final class Layout {
-    /** Encrypted pages, by their numbers. */
+    /** Encrypted pages, keyed by page number. */
     static final Table PAGES = new Table(0, "pages");
-    /** The keys, the roots, and which pages are not needed any more. */
+    /** The encryption keys, the tree roots, and the lists of freed pages. */
     static final Table STATE = new Table(1, "state");
 
     static final List<Table> TABLES = List.of(PAGES, STATE);
@@ -17,14 +17,14 @@ final class Layout {
     static final byte[] KEYS = "keys".getBytes(StandardCharsets.US_ASCII);
     static final byte[] ROOTS = "roots".getBytes(StandardCharsets.US_ASCII);
 
-    /** Where the roots count as sealed; no page has this number. */
+    /** The position that is authenticated with the encrypted roots. No page has this number. */
     static final long ROOTS_PLACE = 0;
 
     private static final byte FREED = 'f';
 
     private Layout() {}
 
-    /** The key of the list of pages that are not needed from a state on. */
+    /** Returns the key of the list of pages that the given state freed. */
     static byte[] freed(long sequence) {
         return ByteBuffer.allocate(1 + Long.BYTES).put(FREED).putLong(sequence).array();
     }

@@ -11,16 +11,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a backend held when it was opened.
+ * The metadata that is read from the underlying backend at open.
  *
- * @param keys the keys of its pages
- * @param state its trees
- * @param freed pages that are to be removed
+ * @param keys the encryption keys of the pages
+ * @param state the tree roots
+ * @param freed the pages that are waiting to be deleted
  */
 record Opened(StoreKeys keys, State state, Freed freed) {
     /**
-     * Reads what there is, or begins a store. When the operator has another key than the store was written with, new
-     * pages get a new key.
+     * Reads an existing store or initializes a new one. If the master key was rotated after the store was written, new
+     * pages get a new data key.
      */
     static Opened of(Path directory, StorageBackend inner, List<String> tables, Sealing sealing, String owner) {
         try (ReadView view = inner.openView()) {
@@ -34,7 +34,7 @@ record Opened(StoreKeys keys, State state, Freed freed) {
                 Opened fresh =
                         new Opened(StoreKeys.of(sealing.create(owner)), State.FIRST.arrange(tables), new Freed());
                 fresh.removeUnfinished(inner, view);
-                // At once, so that a store that was begun always says that it is encrypted, and by which key.
+                // Write immediately, so that even an empty store records that it is encrypted and with which key.
                 fresh.write(inner);
                 return fresh;
             }
@@ -55,7 +55,7 @@ record Opened(StoreKeys keys, State state, Freed freed) {
         }
     }
 
-    /** Pages of a change that did not come to its end. */
+    /** Deletes the orphan pages of an interrupted change. */
     private void removeUnfinished(StorageBackend inner, ReadView view) {
         try (Cursor unfinished = view.cursor(Layout.PAGES, Pages.key(state.nextPage()), null)) {
             if (unfinished.first()) {

@@ -6,14 +6,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A decrypted page: the number of its items, where each begins and the last one ends (4 bytes each), and the items in
- * the order of their keys. Immutable.
+ * An immutable decrypted page. Layout: the item count, the offset of each item, the end offset of the last item (4
+ * bytes each), and then the items in key order.
  */
 final class Page {
-    /** Larger pages are split. With what the seal adds, one fits into a page of a file system. */
+    /** Larger pages are split. A page of this size fits in a file system page, including the encryption overhead. */
     static final int MAX_BYTES = 4000;
 
-    /** Smaller pages are joined with a neighbour when they are written. */
+    /** Smaller pages are merged with a sibling when they are written. */
     static final int MIN_BYTES = MAX_BYTES / 4;
 
     static final Page EMPTY = new Page(0, encode(List.of()));
@@ -48,7 +48,7 @@ final class Page {
         return page.array();
     }
 
-    /** What items take in a page. */
+    /** Returns the bytes that the items occupy in a page, including their offsets. */
     static int bytesOf(List<Item> items) {
         int bytes = 0;
         for (Item item : items) {
@@ -83,7 +83,7 @@ final class Page {
         return Arrays.compareUnsigned(bytes, begin, begin + keyLength(at), key, 0, key.length);
     }
 
-    /** The first item whose key is not smaller; {@link #count} when there is none. */
+    /** Returns the index of the first item whose key is at least {@code key}, or {@link #count} if there is none. */
     int ceiling(byte[] key) {
         int low = 0;
         int high = count;
@@ -98,7 +98,7 @@ final class Page {
         return low;
     }
 
-    /** The item of the page below where a key belongs. */
+    /** Returns the index of the item whose child page covers the key. */
     int toward(byte[] key) {
         int ceiling = ceiling(key);
         return ceiling < count && compare(ceiling, key) == 0 ? ceiling : Math.max(0, ceiling - 1);
@@ -118,7 +118,7 @@ final class Page {
         return new Outside(fields.getInt(at), fields.getLong(at + Integer.BYTES));
     }
 
-    /** The number of a page below. */
+    /** Returns the page number of an item's child. */
     long child(int item) {
         return fields.getLong(valueAt(item));
     }

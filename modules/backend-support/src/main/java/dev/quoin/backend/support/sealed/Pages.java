@@ -10,12 +10,11 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Reads pages, and keeps some of them decrypted. A number never gets another page while the store is open, so what is
- * kept needs no care: each page has one place, and the next one that belongs there takes it. Safe for use by any
- * thread.
+ * Reads and decrypts pages, and keeps some in a direct-mapped cache. A page number is never reused while the store is
+ * open, so the cache needs no invalidation. Thread-safe.
  */
 final class Pages {
-    /** A value outside the leaves is cut into pieces of this size. */
+    /** Chunk size for values that are stored in overflow pages. */
     static final int PIECE_BYTES = 1 << 20;
 
     private static final long MOST_CACHED_BYTES = 64L << 20;
@@ -27,7 +26,7 @@ final class Pages {
     private final AtomicReferenceArray<Page> cache;
     private final StoreKeys keys;
 
-    /** @param table where the backend below has the pages */
+    /** Creates a reader for the pages in the given table of the underlying backend. */
     Pages(StorageBackend inner, Table table, Path directory, StoreKeys keys) {
         this.inner = inner;
         this.table = table;
@@ -73,7 +72,7 @@ final class Pages {
         return plain;
     }
 
-    /** The value of an item of a leaf. */
+    /** Returns the value of a leaf item. */
     ByteBuffer value(Page page, int item) {
         return page.isOutside(item) ? ByteBuffer.wrap(join(page.outside(item))) : page.value(item);
     }

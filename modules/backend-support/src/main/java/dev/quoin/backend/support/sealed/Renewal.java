@@ -10,16 +10,16 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes all pages again that an older key protects, a few at a time, on a thread of its own while the store serves. A
- * crash costs nothing but the way back to where it was: what has been done is passed over.
+ * Re-encrypts all pages that use an old key. Runs in small batches on a background thread while the store is in use.
+ * After a crash, the scan restarts from the beginning and skips the pages that are already re-encrypted.
  */
 final class Renewal {
     private static final Logger LOG = System.getLogger(Renewal.class.getName());
 
-    /** Records that one change writes again; each brings its page, of which it may be the only one. */
+    /** Maximum number of records rewritten per batch. Each may cause a separate page to be rewritten. */
     private static final int STEP = 256;
 
-    /** How much longer it pauses than it works. */
+    /** Ratio of pause time to work time. */
     private static final int PAUSE = 3;
 
     private final SealedStore store;
@@ -57,7 +57,7 @@ final class Renewal {
         }
     }
 
-    /** Returns the key from which to go on, null at the end of the table. */
+    /** Re-encrypts one batch. Returns the key at which to resume, or null at the end of the table. */
     private byte @Nullable [] step(int table, byte[] from) {
         long boundary = store.pages().keys().newest().firstPage();
         List<TreeChange.Write> again = new ArrayList<>();

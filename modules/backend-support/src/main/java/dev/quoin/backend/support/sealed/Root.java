@@ -1,10 +1,10 @@
 package dev.quoin.backend.support.sealed;
 
 /**
- * Where the tree of a table begins.
+ * The root of a table's tree.
  *
- * @param page the topmost page, 0 for a table without records
- * @param height how many pages lie on the way to a record
+ * @param page the root page number, or 0 if the table is empty
+ * @param height the number of pages on the path from the root to a record
  */
 record Root(long page, int height) {
     static final Root EMPTY = new Root(0, 0);

@@ -17,11 +17,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Encrypts all that another backend keeps. It has that backend's name, configuration and capabilities. Its directory
- * holds nothing but a folder for the backend below, by which others see that the store is encrypted.
+ * Wraps another backend and encrypts all of its data. The provider has the name, configuration and capabilities of the
+ * wrapped backend. The store's directory contains only a subdirectory for the wrapped backend, and that subdirectory
+ * identifies the store as encrypted.
  */
 public class SealedBackendProvider implements StorageBackendProvider {
-    /** The folder of the backend below. */
+    /** Name of the subdirectory that holds the wrapped backend's files. */
     public static final String FOLDER = "sealed";
 
     private static final long MOST_MEMTABLE_BYTES = 64L << 20;
@@ -31,10 +32,10 @@ public class SealedBackendProvider implements StorageBackendProvider {
     private final String owner;
 
     /**
-     * Encrypts what a backend keeps.
+     * Creates a provider that encrypts the data of {@code inner}.
      *
-     * @param sealing makes and opens the keys; a new store needs one that is on
-     * @param owner whose store it is; nobody else opens it
+     * @param sealing creates and decrypts the data keys; must be enabled to create a new store
+     * @param owner identifies the store's owner; opening the store under a different owner fails
      */
     public SealedBackendProvider(StorageBackendProvider inner, Sealing sealing, String owner) {
         this.inner = inner;
@@ -42,7 +43,7 @@ public class SealedBackendProvider implements StorageBackendProvider {
         this.owner = owner;
     }
 
-    /** Returns true when a directory has an encrypted store. */
+    /** Returns true if the directory contains an encrypted store. */
     public static boolean isSealed(Path directory) {
         return Files.isDirectory(directory.resolve(FOLDER));
     }

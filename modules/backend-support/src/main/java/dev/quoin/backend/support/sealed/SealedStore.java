@@ -14,29 +14,29 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The engine below the memtable: trees of encrypted pages, which another backend keeps. */
+/** The engine beneath the memtable: B+trees whose encrypted pages are stored in another backend. */
 final class SealedStore implements BaseStore {
     private final Path directory;
     private final StorageBackend inner;
     private final Pages pages;
     private final States states;
     private final Freed freed;
-    /** One change at a time: of a flush, or of the renewal. */
+    /** Serializes changes, which come from memtable flushes, space reclamation and the re-encryption thread. */
     private final Object writing = new Object();
 
-    /** The keys that the next opening needs. What still reads an old page has its key in memory. */
+    /** The keys to persist for the next open. Readers of older pages use the keys that remain in memory. */
     private StoreKeys stored;
 
-    /** What the backend below has, but found no room to make durable yet. */
+    /** The memtable that was written to the underlying backend but not yet synced, because the disk was full. */
     private @Nullable Memtable unsynced;
 
     private final Renewal renewal;
 
     /**
-     * Over an opened backend.
+     * Creates a store on an open backend.
      *
-     * @param opened what it had, and its keys
-     * @param renews whether pages under older keys are written again; not where all is about to be decrypted
+     * @param opened the backend's metadata and encryption keys
+     * @param renews true to re-encrypt pages that use old keys; false if the store is about to be decrypted
      */
     SealedStore(Path directory, StorageBackend inner, Opened opened, boolean renews) {
         this.directory = directory;
@@ -91,7 +91,7 @@ final class SealedStore implements BaseStore {
         return byTable;
     }
 
-    /** Writes some records again as they are, under the newest key. */
+    /** Rewrites the given records unchanged, encrypted with the newest key. */
     void renew(int table, List<TreeChange.Write> again) {
         synchronized (writing) {
             List<List<TreeChange.Write>> byTable = new ArrayList<>();
@@ -104,7 +104,7 @@ final class SealedStore implements BaseStore {
         }
     }
 
-    /** All pages are under the newest key: the others go. */
+    /** Drops the old keys. All pages must already be encrypted with the newest key. */
     void forgetOldKeys() {
         synchronized (writing) {
             stored = StoreKeys.of(pages.keys().newest().seal());
@@ -113,7 +113,7 @@ final class SealedStore implements BaseStore {
         }
     }
 
-    /** The next sync makes it durable. */
+    /** Applies the writes and publishes the new state, which becomes durable with the next sync. */
     private void change(List<List<TreeChange.Write>> byTable, long index) {
         try (Change change = new Change(inner, pages, states.present())) {
             List<Root> roots = new ArrayList<>(states.present().roots());
@@ -161,7 +161,7 @@ final class SealedStore implements BaseStore {
         }
     }
 
-    /** Makes the names in a folder durable. */
+    /** Syncs a directory, which makes its entries durable. */
     static void sync(Path folder) throws IOException {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);

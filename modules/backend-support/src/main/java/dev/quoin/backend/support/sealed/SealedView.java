@@ -6,7 +6,7 @@ import dev.quoin.backend.support.layered.BaseView;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A view of one state, whose pages stay until it is closed. */
+/** A view of one state. The state's pages are retained until the view is closed. */
 final class SealedView implements BaseView {
     private final Pages pages;
     private final States states;
@@ -37,7 +37,7 @@ final class SealedView implements BaseView {
         return new TreeCursor(pages, state.roots().get(table.ordinal()), from, to);
     }
 
-    /** A cursor over all records of a table, which need not be one of those in use. */
+    /** Returns a cursor over all records of a table, which may be a table that is no longer in use. */
     TreeCursor cursor(int table) {
         return new TreeCursor(pages, state.roots().get(table), null, null);
     }

@@ -9,17 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One state of all tables.
+ * An immutable version of all tables.
  *
- * @param sequence grows by one with each state
- * @param nextPage the number of the next page that is written
+ * @param sequence the sequence number, which increases by 1 with each state
+ * @param nextPage the next page number to allocate
  * @param tables the names of all tables that the store has ever had
- * @param roots the trees of the tables, in the same order
+ * @param roots the tree roots, in the same order as {@code tables}
  */
 record State(long sequence, long nextPage, List<String> tables, List<Root> roots) {
     static final State FIRST = new State(0, 1, List.of(), List.of());
 
-    /** The same with the tables that are used at the places of their ordinals, and all others behind them. */
+    /** Returns a copy in which each table in use is at the index of its ordinal, followed by all other tables. */
     State arrange(List<String> used) {
         List<String> names = new ArrayList<>(used);
         tables.stream().filter(name -> !used.contains(name)).forEach(names::add);

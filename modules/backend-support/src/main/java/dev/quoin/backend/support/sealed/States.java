@@ -2,7 +2,7 @@ package dev.quoin.backend.support.sealed;
 
 import java.util.TreeMap;
 
-/** The present state, and how many read it and the ones before. Safe for use by any thread. */
+/** Holds the current state and counts the readers of each state. Thread-safe. */
 final class States {
     private final TreeMap<Long, Integer> readers = new TreeMap<>();
     private State present;
@@ -28,7 +28,10 @@ final class States {
         present = next;
     }
 
-    /** The oldest state that is read, or may be: pages that only earlier ones had are needed by nobody. */
+    /**
+     * Returns the sequence number of the oldest state that is or may be read. Pages that only earlier states use can be
+     * deleted.
+     */
     synchronized long oldest() {
         return readers.isEmpty() ? present.sequence() : readers.firstKey();
     }

@@ -13,15 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The keys of a store. There is one as a rule. While pages are written anew under a new key there are more, and a
- * page's number says which is its own.
+ * The data keys of a store. Normally there is one. During re-encryption there are several, and the page number
+ * determines the key of a page.
  *
- * @param eras by their first pages, the newest last
+ * @param eras the keys, ordered by first page, with the newest last
  */
 record StoreKeys(List<Era> eras) {
     private static final int FORMAT = 1;
 
-    /** A key, and the first page that it is for. */
+    /** A key and the number of the first page that it encrypts. */
     record Era(long firstPage, Seal seal) {}
 
     static StoreKeys of(Seal seal) {
@@ -40,7 +40,7 @@ record StoreKeys(List<Era> eras) {
         return eras.get(at).seal;
     }
 
-    /** With another key for all pages from a number on. */
+    /** Returns a copy with an additional key for all pages from {@code firstPage} on. */
     StoreKeys with(long firstPage, Seal seal) {
         List<Era> more = new ArrayList<>(eras);
         more.add(new Era(firstPage, seal));
@@ -60,7 +60,11 @@ record StoreKeys(List<Era> eras) {
         return encoded.array();
     }
 
-    /** @throws StorageException naming the store, when it cannot be opened with the operator's keys, or is damaged */
+    /**
+     * Decodes and decrypts the stored keys.
+     *
+     * @throws StorageException if they are damaged or the master keys cannot decrypt them; the message names the store
+     */
     static StoreKeys decode(Path directory, byte[] encoded, Sealing sealing, String owner) {
         ByteBuffer bytes = ByteBuffer.wrap(encoded);
         try {

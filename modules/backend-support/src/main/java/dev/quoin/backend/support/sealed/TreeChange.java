@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Carries writes into the tree of one table. Every page on the way from the root to a write is written anew; the others
- * stay, and belong to the old tree and the new one.
+ * Applies writes to the tree of one table, using copy-on-write. Every page on the path from the root to a written key
+ * is rewritten. The old and new trees share all other pages.
  */
 final class TreeChange {
-    /** A longer value lies outside the leaf, so that it need not be written again with its neighbours. */
+    /** Longer values go to overflow pages, so that they are not rewritten when their leaf changes. */
     private static final int LONGEST_INSIDE = 1000;
 
     private final Change change;
@@ -20,9 +20,9 @@ final class TreeChange {
         this.pages = change.pages();
     }
 
-    /** A write; they come in the order of their keys. */
+    /** A single write. Writes must be passed in key order. */
     record Write(byte[] key, byte[] value) {
-        /** In the place of a value: what is there is written again. */
+        /** Sentinel value that rewrites the existing value unchanged. */
         static final byte[] AGAIN = new byte[0];
     }
 
@@ -50,10 +50,10 @@ final class TreeChange {
     }
 
     /**
-     * Returns what a page holds afterwards; the caller writes it.
+     * Applies writes to a subtree and returns the new items of its top page, which the caller must write.
      *
-     * @param below how many pages lie between this one and the records
-     * @param last whether it is the last one of its level
+     * @param below the height of the page above the leaves, 0 for a leaf
+     * @param last true if the page is the last one on its level
      */
     private List<Item> change(long number, int below, List<Write> writes, boolean last) {
         Page page = pages.page(number);
@@ -79,7 +79,7 @@ final class TreeChange {
             from = to;
         }
         if (isSmall(held) && !out.isEmpty()) {
-            // The one before was not touched: otherwise they would have been joined.
+            // The previous sibling is unmodified; otherwise the two would already have been merged.
             List<Item> before = take(out.removeLast().child());
             before.addAll(held);
             held = before;
@@ -88,7 +88,10 @@ final class TreeChange {
         return out;
     }
 
-    /** Joins what is small with its neighbour, and otherwise writes what was held. */
+    /**
+     * Merges the held items with their next sibling if either is small, or else writes them. Returns the items to hold
+     * next.
+     */
     private List<Item> hold(List<Item> held, List<Item> items, int below, List<Item> out) {
         if (held.isEmpty() || items.isEmpty()) {
             return held.isEmpty() ? items : held;
@@ -115,7 +118,7 @@ final class TreeChange {
         return items;
     }
 
-    /** The first write at or behind the key of an item. */
+    /** Returns the index of the first write whose key is at or after the item's key. */
     private static int end(List<Write> writes, int from, Page page, int item) {
         int low = from;
         int high = writes.size();
@@ -170,11 +173,11 @@ final class TreeChange {
     }
 
     /**
-     * Writes items as pages, and adds an item for each page.
+     * Writes the items as one or more pages, and adds a parent item for each page to {@code out}.
      *
-     * @param below how many pages lie between these and the records; above the records a page has two items at least,
-     *     however long their keys are, so that the tree comes to an end
-     * @param last whether more are likely to come behind them; then pages are filled, else they get equal shares
+     * @param below the height of the pages above the leaves; branch pages are split only after at least 2 items,
+     *     however long the keys are, so that the tree's height is finite
+     * @param last true if appends are likely, in which case pages are filled completely instead of evenly
      */
     private void write(List<Item> items, int below, boolean last, List<Item> out) {
         int least = below == 0 ? 1 : 2;

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A cursor over the tree of a table. It holds the pages from the root to its leaf. */
+/** A cursor over the tree of a table. Holds the path from the root to the current leaf. */
 final class TreeCursor implements Cursor {
     private final Pages pages;
     private final Root root;
@@ -75,7 +75,7 @@ final class TreeCursor implements Cursor {
         return on(backward());
     }
 
-    /** Finds the leaf for a key, and there the first item that is not smaller, which may lie behind the last one. */
+    /** Moves to the key's leaf and to the first item at or after the key, which may be past the end of the leaf. */
     private void place(byte[] key) {
         long number = root.page();
         for (int level = 0; level < path.length; level++) {
@@ -155,13 +155,13 @@ final class TreeCursor implements Cursor {
         return pages.value(path[leaf()], at[leaf()]);
     }
 
-    /** The number of the page with the record. */
+    /** Returns the page number of the current leaf. */
     long leafNumber() {
         require();
         return path[leaf()].number();
     }
 
-    /** The first page of a value that lies outside that page; the greatest number for any other. */
+    /** Returns the first overflow page of the current value, or {@link Long#MAX_VALUE} if the value is inline. */
     long outsideNumber() {
         Page page = path[leaf()];
         return page.isOutside(at[leaf()]) ? page.outside(at[leaf()]).firstPage() : Long.MAX_VALUE;

@@ -1,8 +1,8 @@
 /**
- * Encryption over any storage backend. Keys must stay ordered, and yet none may reach the disk in clear. So the records
- * of a table are the leaves of a B+tree, and the backend below keeps the tree's pages, encrypted, by their numbers. A
- * page is never changed: a flush of the memtable writes new ones up to a new root, which makes them count at once.
- * docs/formats.md says what the backend below holds.
+ * Encryption on top of any storage backend. Record keys must stay ordered, but must not reach the disk in plaintext.
+ * Each table is therefore a B+tree with the records in its leaves, and the underlying backend stores the encrypted
+ * pages by page number. Pages are immutable: a memtable flush writes new pages up to a new root, which makes them
+ * visible atomically. See docs/formats.md for the stored format.
  */
 @NullMarked
 package dev.quoin.backend.support.sealed;

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The operator has another key: all pages get a new one while the store serves. */
+/** Tests that all pages are re-encrypted online after a master key rotation. */
 class RenewalTest {
     private final SealedFixture sealed = new SealedFixture();
 
@@ -37,7 +37,7 @@ class RenewalTest {
     }
 
     @Test
-    void theOldKeyIsNeededOnceAndItsPagesGo() {
+    void reencryptsAllPagesAndNeedsOldMasterKeyOnlyOnce() {
         NavigableMap<String, String> one;
         try (StorageBackend backend = sealed.open(directory, "a")) {
             fill(backend, "first");
@@ -54,7 +54,7 @@ class RenewalTest {
                 Records.commit(backend, backend.appliedIndex() + 1, ONE, "written", "meanwhile");
                 one.put("written", "meanwhile");
                 backend.sync();
-                // Each start gets on a little further than the one before.
+                // Give each run a little more time than the previous one.
                 LockSupport.parkNanos(starts * 2_000_000L);
             }
         }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes what is on the disk below the encryption, where nothing else would notice. */
+/** Corrupts the data beneath the encryption layer, where no other check would detect it. */
 class SealedDamageTest {
     private final SealedFixture sealed = new SealedFixture();
 
@@ -40,7 +40,7 @@ class SealedDamageTest {
     }
 
     @Test
-    void nothingIsThereInClear() {
+    void storesNoPlaintext() {
         try (StorageBackend inner = sealed.openInner(directory)) {
             for (Table table : Layout.TABLES) {
                 assertThat(Records.all(inner, table))
@@ -51,7 +51,7 @@ class SealedDamageTest {
     }
 
     @Test
-    void aFlippedBitIsNamedWithItsPage() {
+    void reportsFlippedBitWithPageNumber() {
         Random random = new Random(1);
         for (Table table : Layout.TABLES) {
             for (Map.Entry<String, String> row : rows(table).entrySet()) {
@@ -72,18 +72,18 @@ class SealedDamageTest {
         readAll();
     }
 
-    /** Each page is whole, but not the one that should be there. */
+    /** The page is intact, but is stored under the wrong page number. */
     @Test
-    void aPageInThePlaceOfAnotherIsNamed() {
+    void reportsMisplacedPage() {
         NavigableMap<String, String> pages = rows(Layout.PAGES);
         put(Layout.PAGES, pages.firstKey(), Records.bytes(pages.lastEntry().getValue()));
         assertThatThrownBy(this::readAll)
                 .hasMessageContaining("encrypted page " + number(pages.firstEntry()) + " is damaged");
     }
 
-    /** The very first sync of a store wrote some pages, and then the power went. */
+    /** Simulates a power failure after the store's first sync has written some pages. */
     @Test
-    void whatAnUnfinishedFirstSyncLeftGoes() throws IOException {
+    void removesOrphanPagesAfterInterruptedFirstSync() throws IOException {
         Path fresh = Files.createDirectory(directory.resolve("fresh"));
         Files.createDirectory(fresh.resolve(SealedBackendProvider.FOLDER));
         try (StorageBackend inner = sealed.openInner(fresh)) {
@@ -102,9 +102,9 @@ class SealedDamageTest {
         return ByteBuffer.wrap(Records.bytes(row.getKey())).getLong();
     }
 
-    /** Those that the store still needs. */
+    /** Returns the rows of an underlying table that are still in use. */
     private NavigableMap<String, String> rows(Table table) {
-        // A sync after the last change removes what that one made superfluous.
+        // One more sync deletes the pages that the last change freed.
         try (StorageBackend backend = sealed.open(directory, "a")) {
             Records.commit(backend, backend.appliedIndex() + 1, ONE);
         }

@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An encrypted store over the model backend, which has no checksums of its own. */
+/** An encrypted store on the in-memory model backend, which has no checksums of its own. */
 final class SealedFixture {
     private final MemoryBackendProvider inner = new MemoryBackendProvider();
 
-    /** The operator's keys: each is its name and a letter that stands for all its bytes. */
+    /** Creates master keys with the given IDs. The key bytes are derived from the first letter of each ID. */
     static KeySealing sealing(String... names) {
         return KeySealing.on(MasterKeys.parse(
                 "test",
@@ -35,7 +35,7 @@ final class SealedFixture {
         return open(provider(keys), directory, List.of(StorageFixture.ONE, StorageFixture.TWO));
     }
 
-    /** The backend below, as who has the disk but not the keys sees it. */
+    /** Opens the underlying backend, as seen by an attacker who has the disk but not the keys. */
     StorageBackend openInner(Path directory) {
         return open(inner, directory.resolve(SealedBackendProvider.FOLDER), Layout.TABLES);
     }

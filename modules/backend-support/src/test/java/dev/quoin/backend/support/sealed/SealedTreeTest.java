@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the tree with a map through thousands of changes, which split, join and empty its pages. */
+/** Compares the tree with a map across thousands of changes that split, merge and empty its pages. */
 class SealedTreeTest {
     private final SealedFixture sealed = new SealedFixture();
 
@@ -22,7 +22,7 @@ class SealedTreeTest {
     private Path directory;
 
     @Test
-    void holdsWhatWasWrittenWhateverTheOrderAndSize() {
+    void matchesReferenceMapAfterRandomWrites() {
         for (int seed = 0; seed < 8; seed++) {
             Random random = new Random(seed);
             Path store = directory.resolve("s" + seed);
@@ -40,7 +40,7 @@ class SealedTreeTest {
         }
     }
 
-    /** Rounds that fill and rounds that empty; a part of the keys is longer than a page. */
+    /** Commits random puts and deletes, in a ratio that varies per call. Some keys are longer than a page. */
     private static void change(StorageBackend backend, Random random, NavigableMap<String, String> expected) {
         int deletesOfTen = random.nextInt(11);
         try (WriteTxn txn = backend.begin()) {
@@ -62,9 +62,9 @@ class SealedTreeTest {
         }
     }
 
-    /** What is deleted leaves no page behind, nor does a view that was open meanwhile. */
+    /** Deleted records leak no pages, even if a view was open during the deletion. */
     @Test
-    void pagesThatNobodyNeedsGo() {
+    void deletesUnreferencedPages() {
         try (StorageBackend backend = sealed.open(directory, "a")) {
             long index = 0;
             for (int round = 0; round < 4; round++) {
