@@ -1,4 +1,4 @@
-/** The storage backend on RocksDB. A plugin: it provides, and exports nothing. */
+/** The RocksDB storage backend. This plugin provides a service and exports no packages. */
 module dev.quoin.backend.rocksdb {
     requires static org.jspecify;
     requires dev.quoin.api;

@@ -10,16 +10,16 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Writes a transaction in the form of RocksDB's write batch (an 8 byte sequence, a 4 byte count, then records of a tag,
- * a family, a key and a value), so that all of it crosses into native code at once. The form is that of RocksDB's log
- * files, and therefore stable.
+ * Encodes a transaction in RocksDB's write batch format, so that it reaches native code in a single call. The format is
+ * an 8-byte sequence number, a 4-byte count, and records of tag, column family, key and value. RocksDB uses the same
+ * format in its WAL files, so it is stable.
  */
 final class BatchWriter {
     private static final byte DELETION_IN_FAMILY = 0x4;
     private static final byte VALUE_IN_FAMILY = 0x5;
     private static final int HEADER = 12;
     private static final int COUNT_AT = 8;
-    /** Larger values go to the native batch one by one: there, the call no longer matters, but another copy would. */
+    /** Larger values are added to the native batch individually, because an extra copy costs more than the call. */
     private static final int LARGE = 64 << 10;
 
     private final Families families;
@@ -59,7 +59,7 @@ final class BatchWriter {
         void take(int family, byte[] key, byte[] value);
     }
 
-    /** Passes all writes on but those with large values. */
+    /** Visits all writes except those with large values. */
     private void each(PendingWrites pending, Taker taker) {
         for (int ordinal = 0; ordinal < pending.tables(); ordinal++) {
             NavigableMap<byte[], byte[]> writes = pending.of(ordinal);
@@ -90,7 +90,7 @@ final class BatchWriter {
         }
     }
 
-    /** Native code takes a whole array, so its size is known before anything is copied into it. */
+    /** Adds a record's encoded size to the total. Native code takes the whole array, so it must be sized exactly. */
     private void measure(int family, byte[] key, byte[] value) {
         size += 1 + numberSize(family) + numberSize(key.length) + key.length;
         if (value != PendingWrites.REMOVED) {
@@ -115,7 +115,7 @@ final class BatchWriter {
         length += block.length;
     }
 
-    /** Writes a number in groups of seven bits, the lowest first. */
+    /** Writes a varint: groups of 7 bits, least significant first. */
     private void number(int number) {
         int rest = number;
         while (rest > 0x7f) {

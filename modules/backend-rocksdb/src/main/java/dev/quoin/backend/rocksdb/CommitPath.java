@@ -8,7 +8,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** The way of a transaction's writes into RocksDB: one batch, without a write-ahead log. */
+/** Commits a transaction's writes to RocksDB as one batch, with the WAL disabled. */
 final class CommitPath {
     private static final long TRY_AGAIN_NANOS = 100_000_000L;
 
@@ -18,12 +18,12 @@ final class CommitPath {
     private final WriteOptions options;
     private final Room room;
     private final Runnable flush;
-    /** Bytes of all commits; only the writer changes it. */
+    /** Total bytes committed. Updated only by the writer thread. */
     private volatile long committed;
 
     private volatile long flushed;
 
-    /** @param flush makes durable what was committed */
+    /** Creates the commit path. {@code flush} must make all committed writes durable. */
     CommitPath(
             RocksdbStore store, StoreLife life, Snapshots snapshots, Room room, Runnable flush, NativeObjects natives) {
         this.room = room;
@@ -47,23 +47,26 @@ final class CommitPath {
             throw store.error(e);
         }
         if (committed - flushed > room.mostUnflushed()) {
-            // Also when there is no room: the next try comes after as many bytes.
+            // Advance even if the flush fails on a full disk, so that the retry waits for the same number of bytes.
             flushed = committed;
             flush();
         }
     }
 
-    /** The bytes of all commits so far; any thread. */
+    /** Returns the total bytes committed. May be called from any thread. */
     long committed() {
         return committed;
     }
 
-    /** All commits up to so many bytes are on disk; any thread. */
+    /** Records that commits up to the given byte count are on disk. May be called from any thread. */
     void flushed(long bytes) {
         flushed = Math.max(flushed, bytes);
     }
 
-    /** Without room the memtables grow for a while: what is deleted and compacted meanwhile needs none. */
+    /**
+     * Flushes, ignoring a full disk. The memtables then grow for a while, and data that is deleted and compacted in the
+     * meantime needs no disk space.
+     */
     private void flush() {
         try {
             flush.run();
@@ -74,7 +77,10 @@ final class CommitPath {
         }
     }
 
-    /** After a flush that found no room RocksDB refuses writes, until it has tried again with success. */
+    /**
+     * Writes a batch, retrying while the disk is full. After a flush fails for lack of space, RocksDB rejects writes
+     * until it has retried the flush successfully.
+     */
     private void write(WriteBatch batch) throws RocksDBException {
         while (true) {
             try {
@@ -90,7 +96,7 @@ final class CommitPath {
         }
     }
 
-    /** The transaction has ended, with or without a commit. */
+    /** Called when the transaction ends, whether or not it committed. */
     void ended() {
         life.writerEnded();
     }

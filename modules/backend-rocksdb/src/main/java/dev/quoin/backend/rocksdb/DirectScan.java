@@ -20,40 +20,40 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /**
- * The three calls that a scan makes for each record, straight into RocksDB's C API instead of by way of JNI. RocksDB's
- * Java library contains that API. A list of 100,000 keys takes 11 % less CPU this way. For one thread, as its cursor.
+ * Makes the three per-record calls of a scan directly through RocksDB's C API instead of JNI. RocksDB's Java library
+ * includes that API. This saves 11% of the CPU time for listing 100,000 keys. Not thread-safe, like its cursor.
  *
- * <p>The C API's iterator is a struct whose one field points to the C++ iterator (db/c.cc). The Java object holds the
- * same pointer, so a struct that is made here stands for the same iterator. No contract of RocksDB's says so. Therefore
- * this is used with one version of the library only, the one that it was tested with; cursors use JNI with any other.
+ * <p>The C API's iterator is a struct whose only field points to the C++ iterator (db/c.cc). The Java object holds the
+ * same pointer, so a struct built here refers to the same iterator. RocksDB does not guarantee this layout, so this
+ * class is used only with the tested RocksDB version. With any other version, cursors use JNI.
  */
 final class DirectScan {
-    /** The version of RocksDB that this was tested with. */
+    /** The RocksDB version that this class was tested with. */
     static final String TESTED_VERSION = "10.10.1";
 
-    /** The struct, and room for a length that is returned. */
+    /** Size of a cell, which holds the iterator struct and an output parameter for the value length. */
     private static final long CELL_BYTES = 16;
 
     private static final long LENGTH_AT = 8;
 
-    /** Cells are kept for the next scan: as many as were ever open at once. */
+    /** Pool of reusable cells. It grows to the peak number of concurrent scans. */
     private static final Queue<MemorySegment> CELLS = new ConcurrentLinkedQueue<>();
 
     private static final MemorySegment MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
-    /** Used from here, and not from a field of each object: only what is constant is compiled into the loop. */
+    /** Static rather than per instance, because the JIT compiler inlines only constant method handles. */
     private static final @Nullable Functions FUNCTIONS = Functions.find();
 
     private final MemorySegment cell;
     private final long address;
     private final MovingWindow window = new MovingWindow(MEMORY);
 
-    /** RocksDB's level at which a thread counts nothing. */
+    /** The RocksDB perf level that disables a thread's performance counters. */
     private static final int COUNT_NOTHING = 1;
 
     private record Functions(MethodHandle next, MethodHandle valid, MethodHandle value, MethodHandle setPerfLevel) {
         /**
-         * Null where the library does not show them, as on other systems perhaps, or this module may not call native
-         * code.
+         * Looks up the functions. Returns null if the library does not export them, which may happen on other
+         * platforms, or if this module has no native access.
          */
         static @Nullable Functions find() {
             SymbolLookup symbols = SymbolLookup.loaderLookup();
@@ -65,7 +65,8 @@ final class DirectScan {
             if (next == null || valid == null || value == null || setPerfLevel == null || !permitted) {
                 return null;
             }
-            // A step may read from the disk; the other two only look, and need not be told to the virtual machine.
+            // Advancing may read from disk. The other calls never block, so they can skip the JVM's thread state
+            // transition.
             return new Functions(
                     handle(next, FunctionDescriptor.ofVoid(JAVA_LONG)),
                     handle(valid, FunctionDescriptor.of(JAVA_BYTE, JAVA_LONG), Linker.Option.critical(false)),
@@ -73,7 +74,7 @@ final class DirectScan {
                     handle(setPerfLevel, FunctionDescriptor.ofVoid(JAVA_INT), Linker.Option.critical(false)));
         }
 
-        /** Pointers are passed as numbers, which spares an object for each. */
+        /** Describes a function that returns a pointer as a long, which avoids an allocation per call. */
         private static FunctionDescriptor pointerOf(MemoryLayout... arguments) {
             return FunctionDescriptor.of(JAVA_LONG, arguments);
         }
@@ -91,7 +92,7 @@ final class DirectScan {
         address = cell.address();
     }
 
-    /** On an iterator, or null where that is not possible. */
+    /** Returns a direct scan on the iterator, or null if direct calls are unavailable. */
     static @Nullable DirectScan on(RocksIterator iterator) {
         if (FUNCTIONS == null) {
             return null;
@@ -102,9 +103,9 @@ final class DirectScan {
     }
 
     /**
-     * Tells RocksDB to count nothing on this thread. RocksDB counts steps and bytes for each thread, which nobody asks
-     * for, and finding the thread's counters takes longer than counting. A new scan calls this itself; a scan that may
-     * have moved to another thread calls it again before many steps.
+     * Disables RocksDB's performance counters for the current thread. Quoin does not use these step and byte counters,
+     * and their thread-local lookup costs more than the counting itself. A new scan calls this method automatically. A
+     * scan that may have moved to another thread should call it again before a long iteration.
      */
     void countNothing() {
         try {
@@ -118,7 +119,7 @@ final class DirectScan {
         return Objects.requireNonNull(FUNCTIONS);
     }
 
-    /** Moves on; whether the iterator stands on a record. */
+    /** Advances the iterator. Returns true if it is positioned on a record. */
     boolean next() {
         try {
             functions().next.invokeExact(address);
@@ -128,7 +129,7 @@ final class DirectScan {
         }
     }
 
-    /** Shows the value where it lies, until the next move. */
+    /** Returns the value without copying it. The buffer is valid until the next move. */
     ByteBuffer value() {
         try {
             long from = (long) functions().value.invokeExact(address, address + LENGTH_AT);
@@ -138,7 +139,7 @@ final class DirectScan {
         }
     }
 
-    /** Copies the value into an array as far as there is room, and returns its length. */
+    /** Copies as much of the value as fits into the array, and returns the value's full length. */
     int value(byte[] target) {
         try {
             long from = (long) functions().value.invokeExact(address, address + LENGTH_AT);
@@ -150,7 +151,7 @@ final class DirectScan {
         }
     }
 
-    /** The iterator must not be used through this any more. */
+    /** Returns the cell to the pool. This scan must not be used afterwards. */
     void close() {
         CELLS.offer(cell);
     }

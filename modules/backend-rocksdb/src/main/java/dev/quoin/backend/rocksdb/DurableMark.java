@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The file DURABLE: the index of the last sync, kept apart from RocksDB. RocksDB takes a manifest that was cut off for
- * one that ends there, and would open at an older state without a word; with the mark, that is an error.
+ * The DURABLE file, which records the index of the last sync outside RocksDB. RocksDB cannot distinguish a truncated
+ * manifest from a complete one, and would silently open an older state. The mark turns that into an error.
  */
 final class DurableMark implements AutoCloseable {
     static final String NAME = "DURABLE";
@@ -31,7 +31,7 @@ final class DurableMark implements AutoCloseable {
         this.slots = new AlternatingMark(file, channel, MAGIC, FORMAT);
     }
 
-    /** Opens the mark, or makes a new one when there is no store yet. */
+    /** Opens the mark, or creates it if the store does not exist yet. */
     static DurableMark open(Path directory, boolean storePresent) {
         Path file = directory.resolve(NAME);
         if (storePresent && !Files.exists(file)) {
@@ -54,7 +54,7 @@ final class DurableMark implements AutoCloseable {
         }
     }
 
-    /** Makes a mark in a folder that has none. */
+    /** Creates a mark in a directory that has none. */
     static void create(Path directory, long durable) {
         try (DurableMark mark = open(directory, false)) {
             mark.advance(durable);
@@ -81,12 +81,12 @@ final class DurableMark implements AutoCloseable {
         }
     }
 
-    /** The index of the last sync. */
+    /** Returns the index of the last sync. */
     long index() {
         return last.value();
     }
 
-    /** Makes an index durable that the store has made durable before. */
+    /** Durably records an index. The store must already have made that index durable. */
     void advance(long durable) {
         if (durable > last.value()) {
             try {

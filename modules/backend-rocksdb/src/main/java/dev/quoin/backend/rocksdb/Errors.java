@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Turns RocksDB's errors into ours: by kind, in one line, naming the file. */
+/** Converts RocksDB exceptions to storage exceptions with a kind and a one-line message that names the file. */
 final class Errors {
     private Errors() {}
 
     static StorageException of(Path directory, RocksDBException e) {
         String message = String.valueOf(e.getMessage()).replace('\n', ' ').strip();
-        // RocksDB names a file where it knows one; the folder is what we know
+        // RocksDB's message names the file if it knows it. Otherwise, add the directory.
         String named = message.contains(directory.toString()) ? message : directory + ": " + message;
         return new StorageException(kind(e.getStatus(), message), named, e);
     }

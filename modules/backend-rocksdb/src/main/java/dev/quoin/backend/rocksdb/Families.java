@@ -8,14 +8,12 @@ import org.rocksdb.ColumnFamilyHandle;
 /**
  * The column families of an open store.
  *
- * @param meta holds the applied index
- * @param byOrdinal those of the tables
- * @param all those two, and the tables that nobody asked for
+ * @param meta the family that holds the applied index
+ * @param byOrdinal the families of the requested tables, by ordinal
+ * @param all all families, including those of tables that were not requested
  */
 record Families(ColumnFamilyHandle meta, List<ColumnFamilyHandle> byOrdinal, List<ColumnFamilyHandle> all) {
-    /**
-     * Begins a table's name, so that no table can have the name of the default family, which holds the applied index.
-     */
+    /** Prefix that keeps table names from colliding with the default family, which holds the applied index. */
     private static final String TABLE_PREFIX = "table.";
 
     static final byte[] APPLIED_KEY = "applied".getBytes(StandardCharsets.US_ASCII);
@@ -27,7 +25,7 @@ record Families(ColumnFamilyHandle meta, List<ColumnFamilyHandle> byOrdinal, Lis
         return new Families(handles.get(names.indexOf("default")), byOrdinal, List.copyOf(handles));
     }
 
-    /** The name of a table's family. */
+    /** Returns the name of a table's column family. */
     static String nameOf(Table table) {
         return TABLE_PREFIX + table.name();
     }

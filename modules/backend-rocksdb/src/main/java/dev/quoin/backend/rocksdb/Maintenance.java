@@ -16,9 +16,9 @@ import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** Figures, copies and space. */
+/** Statistics, checkpoints and space reclamation. */
 final class Maintenance {
-    /** Less is not worth it. */
+    /** Minimum table size for which a compaction to free space is worthwhile. */
     private static final long LEAST_RELIEVED = 2L << 20;
 
     private final RocksdbStore store;
@@ -35,7 +35,7 @@ final class Maintenance {
         this.room = options.room;
     }
 
-    /** About how many bytes a flush would write: what was deleted before it was flushed needs no room. */
+    /** Estimates the bytes that a flush would write, excluding records that were deleted before the flush. */
     long unflushed() throws RocksDBException {
         RocksDB db = store.db();
         long bytes = 0;
@@ -51,9 +51,8 @@ final class Maintenance {
     }
 
     /**
-     * On a nearly full disk: compacts each table that is mostly deleted, although it takes more room for a moment.
-     * Superseded versions lie in tables of their own, so that what a compaction of the history frees comes back at
-     * once.
+     * Compacts every mostly deleted table if the disk is nearly full, although this briefly needs extra space.
+     * Superseded versions are in separate tables, so the space freed by a history compaction is reclaimed immediately.
      */
     void relieve() {
         if (!room.isTight()) {
@@ -71,7 +70,7 @@ final class Maintenance {
                 if (e.kind() != StorageException.Kind.FULL) {
                     throw e;
                 }
-                // The next sync tries again: more may be deleted by then, or free.
+                // The next sync retries. By then, more data may be deleted or more space may be free.
             }
         }
     }
@@ -86,7 +85,7 @@ final class Maintenance {
             long live = Math.min(tables, db.getAggregatedLongProperty("rocksdb.estimate-live-data-size"))
                     + Math.max(0, blobs - db.getAggregatedLongProperty("rocksdb.live-blob-file-garbage-size"));
             long readers = db.getAggregatedLongProperty("rocksdb.estimate-table-readers-mem");
-            // What is not flushed yet will take about as much on disk as it takes in memory, without its filters.
+            // Assume that unflushed data takes as much space on disk as in memory, excluding the Bloom filters.
             long unflushed = Math.max(0, memtables - filterBytes * filters(db));
             return new StorageStats(
                     files + unflushed,
@@ -102,7 +101,7 @@ final class Maintenance {
         }
     }
 
-    /** How many memtables hold something, and so have a filter. */
+    /** Returns the number of non-empty memtables, each of which has a Bloom filter. */
     private long filters(RocksDB db) throws RocksDBException {
         long filters = 0;
         for (ColumnFamilyHandle family : store.families().all()) {
@@ -112,7 +111,7 @@ final class Maintenance {
         return filters;
     }
 
-    /** Copies the state that was flushed. */
+    /** Creates a checkpoint of the flushed state. */
     void checkpoint(Path target, long durableIndex) {
         Path absolute = target.toAbsolutePath().normalize();
         if (Files.exists(absolute)) {
@@ -155,9 +154,9 @@ final class Maintenance {
     }
 
     /**
-     * Turns garbage collection in blob files on or off. With it, compactions copy the values that are left in old
-     * files, and drop those files. Without it, a file goes when its last value does. That suffices for superseded
-     * versions: they are deleted in the order in which they were written.
+     * Enables or disables garbage collection of blob files. If it is enabled, compactions copy the live values out of
+     * old files and delete those files. Otherwise, a file is deleted together with its last value. That is sufficient
+     * for superseded versions, because they are deleted in the order in which they were written.
      */
     private void collectBlobs(ColumnFamilyHandle family, boolean collect) throws RocksDBException {
         if (store.db().getLongProperty(family, "rocksdb.total-blob-file-size") > 0) {
@@ -199,7 +198,7 @@ final class Maintenance {
         return stopped;
     }
 
-    /** Before the store closes: cuts a running compaction short. */
+    /** Cancels any running compaction. Called before the store closes. */
     synchronized void stop() {
         stopped = true;
         if (running != null) {

@@ -10,16 +10,19 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * Loads the native library: from a folder where it lies extracted, which is faster and needs no writable temporary
- * folder, or from its jar.
+ * Loads the native library from its jar or from a directory with a pre-extracted copy. The latter is faster and needs
+ * no writable temporary directory.
  */
 final class NativeLibrary {
-    /** A launcher that extracts ahead names the folder here; the configuration wins over it. */
+    /**
+     * System property with which a launcher names the pre-extracted library's directory. The configuration overrides
+     * it.
+     */
     static final String DIRECTORY_PROPERTY = "quoin.rocksdb.native-library-dir";
 
     private NativeLibrary() {}
 
-    /** Loads the library, once, and says which version of RocksDB it is. */
+    /** Loads the library if necessary, and returns the RocksDB version. */
     static String load(Optional<String> configured) {
         String directory = configured.orElse(System.getProperty(DIRECTORY_PROPERTY));
         try {
@@ -41,7 +44,10 @@ final class NativeLibrary {
         }
     }
 
-    /** RocksDB tells of its last try only, in the jar. What a library that lies extracted lacks says more. */
+    /**
+     * Returns the reason for a load failure. RocksDB reports only its last attempt, which uses the jar. The link error
+     * of a pre-extracted library is more informative.
+     */
     private static String why(Throwable thrown) {
         for (String folder : System.getProperty("java.library.path", "").split(File.pathSeparator, -1)) {
             Path library = Path.of(folder, Environment.getJniLibraryFileName("rocksdb"));

@@ -3,9 +3,7 @@ package dev.quoin.backend.rocksdb;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/**
- * Native objects that belong together: freed in the reverse order of their making, also when making the next one fails.
- */
+/** A group of native objects that are freed in reverse order of creation, including after a failure to create one. */
 final class NativeObjects implements AutoCloseable {
     private final Deque<AutoCloseable> objects = new ArrayDeque<>();
 

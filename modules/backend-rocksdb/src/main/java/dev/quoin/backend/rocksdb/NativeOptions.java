@@ -20,7 +20,7 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBufferManager;
 
-/** RocksDB's options as this backend needs them; each says why it differs from the default. */
+/** The RocksDB options of this backend. The comments explain deviations from the defaults. */
 final class NativeOptions {
     private static final long MANIFEST_LIMIT = 16L << 20;
     private static final long MANIFEST_STEP = 64L << 10;
@@ -32,16 +32,15 @@ final class NativeOptions {
     private static final int LEVELS = 7;
     private static final int MANY_FILES = 16;
 
-    /** Options of the database and of its tables for which the library has no method that works. */
+    /** Database and table options that have no working setter in the Java library. */
     private static final Properties DATABASE_BY_NAME = new Properties();
 
     private static final Properties TABLES_BY_NAME = new Properties();
 
     static {
-        // The file of options is for people to read, and a full disk has no room for it.
+        // The OPTIONS file is informational, and cannot be written on a full disk.
         DATABASE_BY_NAME.setProperty("fail_if_options_file_error", "false");
-        // Blocks of files that a compaction has replaced leave the cache at once, instead of filling it up to its
-        // limit.
+        // Evict the blocks of files that a compaction replaced immediately, so that they do not fill the cache.
         TABLES_BY_NAME.setProperty("uncache_aggressiveness", "1000");
     }
 
@@ -49,18 +48,18 @@ final class NativeOptions {
     final DBOptions database;
     final ColumnFamilyOptions tables;
     /**
-     * For tables that are seldom read: their files are merged later, when there are more of them, and their large
-     * values lie apart, so that merging does not copy them.
+     * Options for rarely read tables. Compaction waits for more files, and large values are stored in blob files so
+     * that compaction does not copy them.
      */
     final ColumnFamilyOptions seldomRead;
-    /** The size of the filter that a memtable gets with its first record, whatever else is in it. */
+    /** Size of the Bloom filter that a memtable allocates with its first record, regardless of its contents. */
     final long memtableFilterBytes;
 
-    /** Keeps compactions within what is free on the disk. */
+    /** Limits compactions to the free disk space. */
     final Room room;
 
     NativeOptions(RocksdbConfig config, Path directory, NativeObjects natives) throws RocksDBException {
-        // does not lock on a hit; charged for indexes, filters and memtables too, so that it bounds them all
+        // Cache hits take no lock. Indexes, filters and memtables are charged to the cache, so it bounds them too.
         cache = natives.add(new HyperClockCache(config.blockCacheSize(), 0, -1, false));
         database = natives.add(Objects.requireNonNull(DBOptions.getDBOptionsFromProps(DATABASE_BY_NAME)));
         memtableFilterBytes = (long) (config.memtableSize() * BLOOM_SHARE);
@@ -81,8 +80,8 @@ final class NativeOptions {
     }
 
     private void durability() {
-        database.setAtomicFlush(true) // of all tables together: what is on disk is the state after some whole commit
-                .setAvoidFlushDuringShutdown(true) // the backend syncs itself, and reports how that ended
+        database.setAtomicFlush(true) // across all tables, so the state on disk always ends at a commit boundary
+                .setAvoidFlushDuringShutdown(true) // the backend syncs on close and reports the result
                 .setParanoidChecks(true);
     }
 
@@ -91,30 +90,30 @@ final class NativeOptions {
                 .setMaxBackgroundJobs(config.backgroundJobs())
                 .setWriteBufferManager(natives.add(new WriteBufferManager(config.memtableTotalSize(), cache)))
                 .setBytesPerSync(
-                        1L << 20) // spreads the write-back of a flush instead of leaving all of it to the fsync
+                        1L << 20) // spreads a flush's write-back instead of leaving it all to the fsync
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setMaxLogFileSize(INFO_LOG_LIMIT)
                 .setKeepLogFileNum(INFO_LOGS)
-                .setStatsDumpPeriodSec(0) // statistics go through the SPI
+                .setStatsDumpPeriodSec(0) // statistics are reported through the SPI
                 .setStatsPersistPeriodSec(0)
                 .setEnablePipelinedWrite(false)
-                .setAllowConcurrentMemtableWrite(false); // one writer
+                .setAllowConcurrentMemtableWrite(false); // there is a single writer
     }
 
     private void opening(RocksdbConfig config) {
         database.setCreateIfMissing(true)
-                .setSkipStatsUpdateOnDbOpen(true) // would read every file
-                .setMaxOpenFiles(config.openFiles()) // when bounded, only a few files are opened at the start
-                .setMaxManifestFileSize(MANIFEST_LIMIT) // the manifest is read whole at the start
-                .setManifestPreallocationSize(MANIFEST_STEP); // a start on a full disk must find room for it
+                .setSkipStatsUpdateOnDbOpen(true) // the update would read every file
+                .setMaxOpenFiles(config.openFiles()) // with a limit, only a few files are opened at startup
+                .setMaxManifestFileSize(MANIFEST_LIMIT) // the whole manifest is read at startup
+                .setManifestPreallocationSize(MANIFEST_STEP); // must fit when starting on a full disk
     }
 
     private ColumnFamilyOptions family(RocksdbConfig config, BlockBasedTableConfig format, NativeObjects natives) {
         return natives.add(Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(TABLES_BY_NAME)))
                 .setWriteBufferSize(config.memtableSize())
-                .setArenaBlockSize(ARENA_BLOCK) // whole blocks count as the store's size
+                .setArenaBlockSize(ARENA_BLOCK) // whole blocks count toward the store's size
                 .setMaxWriteBufferNumber(4)
-                .setMemtablePrefixBloomSizeRatio(BLOOM_SHARE) // most lookups are for keys that are not in a memtable
+                .setMemtablePrefixBloomSizeRatio(BLOOM_SHARE) // most lookups miss the memtables
                 .setMemtableWholeKeyFiltering(true)
                 .setForceConsistencyChecks(true)
                 .setTableFormatConfig(format)
@@ -124,7 +123,7 @@ final class NativeOptions {
                 .setMaxBytesForLevelBase(config.fileSize() * 4);
     }
 
-    /** A compaction soon writes flushed files again, so they are not worth compressing. */
+    /** Returns the compression per level. Level 0 is uncompressed, because compaction soon rewrites its files. */
     private static List<CompressionType> compression(CompressionType chosen) {
         List<CompressionType> levels = new ArrayList<>(Collections.nCopies(LEVELS, chosen));
         levels.set(0, CompressionType.NO_COMPRESSION);
@@ -136,18 +135,18 @@ final class NativeOptions {
                 .setBlockCache(cache)
                 .setBlockSize(config.blockSize())
                 .setUseDeltaEncoding(
-                        false) // whole keys: a scan need not put each together; compression takes their likeness out
+                        false) // scans need not reassemble keys; compression removes the shared prefixes
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true)
-                // in partitions, so that a large file's index does not push out everything else
+                // Partitioned, so that the index of a large file does not evict everything else.
                 .setIndexType(IndexType.kTwoLevelIndexSearch)
                 .setPartitionFilters(config.bloomBits() > 0)
                 .setMetadataBlockSize(4096)
                 .setPinTopLevelIndexAndFilter(true)
                 .setOptimizeFiltersForMemory(true)
                 .setChecksumType(ChecksumType.kXXH3)
-                .setFormatVersion(6); // checks the footer, and that a block is the one that was asked for
+                .setFormatVersion(6); // checksums the footer and detects misplaced blocks
         if (config.bloomBits() > 0) {
             format.setFilterPolicy(natives.add(new BloomFilter(config.bloomBits())));
         }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDBException;
 
-/** An open store. */
+/** An open RocksDB store. */
 final class RocksdbBackend implements StorageBackend {
     private final RocksdbStore store;
     private final NativeObjects natives;

@@ -10,19 +10,18 @@ import dev.quoin.api.storage.StorageCapability;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Provides the backend on RocksDB. */
+/** Provides the RocksDB backend. */
 public final class RocksdbBackendProvider implements StorageBackendProvider {
     private final String scannedVersion;
 
-    /** Makes the provider that the service loader finds. */
     public RocksdbBackendProvider() {
         this(DirectScan.TESTED_VERSION);
     }
 
     /**
-     * Makes a provider for a test.
+     * Creates a provider for tests.
      *
-     * @param scannedVersion the one version of RocksDB that {@link DirectScan} is used with
+     * @param scannedVersion the only RocksDB version with which {@link DirectScan} is used
      */
     RocksdbBackendProvider(String scannedVersion) {
         this.scannedVersion = scannedVersion;

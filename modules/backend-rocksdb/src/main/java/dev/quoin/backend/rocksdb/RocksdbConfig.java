@@ -13,12 +13,12 @@ import java.util.Optional;
 import org.rocksdb.CompressionType;
 
 /**
- * The settings of this backend.
+ * The configuration of this backend.
  *
- * @param blockCacheSize bytes of all memory outside the heap
- * @param memtableSize bytes of one table's memtable
- * @param memtableTotalSize bytes of all memtables, within the cache
- * @param blobSize bytes from which a value of a table that is seldom read lies apart from its key
+ * @param blockCacheSize the limit on all off-heap memory, in bytes
+ * @param memtableSize the size of one table's memtable, in bytes
+ * @param memtableTotalSize the total size of all memtables, in bytes, which is charged to the block cache
+ * @param blobSize the minimum size, in bytes, at which values of rarely read tables go to blob files
  */
 record RocksdbConfig(
         long blockCacheSize,
@@ -32,7 +32,7 @@ record RocksdbConfig(
         int backgroundJobs,
         int openFiles,
         Optional<String> nativeLibraryDir) {
-    /** A file takes at most this part of a disk. */
+    /** A file may take at most 1/32 of the disk. */
     private static final long MOST_OF_DISK = 32;
 
     private static final long LEAST_FILE = 1L << 20;
@@ -102,7 +102,7 @@ record RocksdbConfig(
                             + " temporary folder.")
             .build();
 
-    /** The same with smaller files where the disk is small, so that compactions find room in steps. */
+    /** Returns a copy with smaller files if the disk is small, so that compactions can proceed in steps that fit. */
     RocksdbConfig on(Path directory) {
         long disk = directory.toFile().getTotalSpace();
         long most = Math.max(LEAST_FILE, disk / MOST_OF_DISK);

@@ -13,12 +13,12 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 
 /**
- * A cursor on a RocksDB iterator, which knows the bounds itself: it must not walk over what was deleted beyond them.
+ * A cursor on a RocksDB iterator. The iterator enforces the bounds, so that it does not scan tombstones outside them.
  */
 final class RocksdbCursor implements Cursor {
     /**
-     * Steps by JNI before a scan goes on directly. A node reads short tables as it starts, and {@link DirectScan} takes
-     * 30 ms to load.
+     * Number of JNI steps before a scan switches to direct calls. A member reads short tables at startup, and
+     * {@link DirectScan} takes 30 ms to load.
      */
     private static final int FIRST_STEPS = 16;
 
@@ -30,16 +30,16 @@ final class RocksdbCursor implements Cursor {
     private final byte @Nullable [] to;
     private ByteBuffer key = ByteBuffer.allocate(64);
     private ByteBuffer value = ByteBuffer.allocate(512);
-    /** Is there once a scan has become long. A cursor that only seeks has none. */
+    /** Created once a scan becomes long. Remains null for a cursor that only seeks. */
     private @Nullable DirectScan scan;
 
     private int steps;
 
     private boolean standing;
     private boolean closed;
-    /** The last record's value was asked for, so a step fetches the next one's as well. */
+    /** True if the previous record's value was read, in which case the next step prefetches its value. */
     private boolean valueWanted;
-    /** The length of the value that the step has fetched, or -1. */
+    /** Length of the prefetched value, or -1 if there is none. */
     private int fetched = -1;
 
     RocksdbCursor(
@@ -170,7 +170,7 @@ final class RocksdbCursor implements Cursor {
         return false;
     }
 
-    /** True from the first step on that does not go by way of JNI. */
+    /** Returns true once the cursor has switched from JNI to direct calls. */
     boolean isDirect() {
         return scan != null;
     }
@@ -279,7 +279,7 @@ final class RocksdbCursor implements Cursor {
         }
     }
 
-    /** Between the calls of the view, by its end or its own. */
+    /** Frees the native objects when the cursor or its view closes. Must not overlap another call on the view. */
     void free() {
         if (!closed) {
             closed = true;

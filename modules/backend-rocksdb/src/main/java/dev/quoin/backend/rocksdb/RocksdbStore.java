@@ -6,12 +6,12 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
- * The handle to an open RocksDB that all parts of the backend share.
+ * The handle to an open RocksDB database, shared by all parts of the backend.
  *
  * @param db the database
- * @param families its column families
- * @param directory where it lies, for messages
- * @param scansDirectly cursors may use {@link DirectScan}
+ * @param families the column families
+ * @param directory the database directory, for error messages
+ * @param scansDirectly true if cursors may use {@link DirectScan}
  */
 record RocksdbStore(RocksDB db, Families families, Path directory, boolean scansDirectly) {
     StorageException error(RocksDBException e) {

@@ -23,7 +23,7 @@ class RocksdbView extends Guarded implements ReadView {
         this.store = store;
         this.shared = shared;
         open();
-        // RocksDB would count comparisons and bytes for this thread, which nobody asks for.
+        // Disable RocksDB's per-thread comparison and byte counters, which Quoin does not use.
         store.db().setPerfLevel(PerfLevel.DISABLE);
     }
 
@@ -88,7 +88,7 @@ class RocksdbView extends Guarded implements ReadView {
         enter();
     }
 
-    /** Instead of begin and done, for what touches nothing that could be released. */
+    /** Checks that the view is open. Replaces {@link #begin} and {@link #done} in calls that use no native resource. */
     final void look() {
         check();
     }

@@ -7,7 +7,7 @@ import dev.quoin.backend.support.Gate;
 import dev.quoin.backend.support.PendingWrites;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction: collects its writes in the heap and hands them over at the commit. */
+/** A write transaction, which buffers its writes on the heap and passes them to RocksDB on commit. */
 final class RocksdbWriteTxn extends RocksdbView implements WriteTxn {
     private final PendingWrites pending;
     private final CommitPath path;

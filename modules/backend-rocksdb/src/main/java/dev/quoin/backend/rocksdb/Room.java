@@ -10,39 +10,39 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileManager;
 
 /**
- * Keeps RocksDB from running into a full disk. A compaction that fails for lack of room makes the next flush fail too,
- * and after a flush that failed RocksDB refuses all writes until much is free. So compactions that are too large for
- * what is free are put off, which is no error, and a flush begins only when there is room for it.
+ * Keeps RocksDB from running out of disk space. A compaction that fails for lack of space also fails the next flush,
+ * and after a failed flush RocksDB rejects all writes until a large amount of space is free. Therefore, compactions
+ * that do not fit are deferred, which is not an error, and a flush starts only if it fits.
  */
 final class Room {
-    /** A compaction leaves at least so much, for flushes; on a small disk this share of it. */
+    /** Space that compactions must leave free for flushes. A small disk reserves 1/16 of its size instead. */
     private static final long KEPT_BYTES = 16L << 20;
 
     private static final long KEPT_SHARE = 16;
 
-    /** Where less than so many times that is free, compactions may have been put off. */
+    /** If free space is below this multiple of the reserve, compactions may have been deferred. */
     private static final long TIGHT_AT = 8;
 
-    /** RocksDB compacts about so much at a time, and then removes what it has replaced; on a small disk this share. */
+    /** Approximate amount that RocksDB compacts before it deletes the replaced files. At most 1/16 of the disk. */
     private static final long MOST_AT_ONCE = 1L << 30;
 
     private static final long SHARE_AT_ONCE = 16;
 
-    /** On a small disk, an eighth of it. */
+    /** Additional space reserved for compacting deletions. At most 1/8 of the disk. */
     private static final long KEPT_TO_COMPACT = 224L << 20;
 
-    /** A flush writes several small files besides what it flushes. */
+    /** Allowance for the small files that a flush writes in addition to the data. */
     private static final long FLUSH_OVERHEAD = 1L << 20;
 
     /**
-     * Added to both bounds of RocksDB's, so that the first is never reached: a flush that reaches it fails. Only their
-     * difference counts for compactions.
+     * Offset added to both RocksDB's space limit and its compaction buffer size, so that the space limit is never
+     * reached. A flush that reached it would fail. Compactions depend only on the difference between the two.
      */
     private static final long APART = 1L << 50;
 
     /**
-     * On a small or nearly full disk, commits wait for a flush after so small a part of it: only then can a compaction
-     * drop what they have deleted.
+     * On a small or nearly full disk, commits wait for a flush after 1/32 of the disk size or 1/16 of the free space. A
+     * compaction can drop deleted data only after the deletions are flushed.
      */
     private static final long MOST_OF_DISK = 32;
 
@@ -69,7 +69,7 @@ final class Room {
         return directory.toFile().getUsableSpace();
     }
 
-    /** Tells RocksDB how much is free: what it writes and removes itself, it adds and subtracts. */
+    /** Reports the current free space to RocksDB, which then accounts for the files that it writes and deletes. */
     void look() {
         long usable = usable();
         files.setMaxAllowedSpaceUsage(APART + files.getTotalSize() + usable);
@@ -77,17 +77,17 @@ final class Room {
         mostUnflushed = Math.max(LEAST_UNFLUSHED, most);
     }
 
-    /** How many bytes may be committed between two flushes. */
+    /** Returns the maximum number of bytes that may be committed between two flushes. */
     long mostUnflushed() {
         return mostUnflushed;
     }
 
-    /** How much a compaction takes at a time, if its files can be parted. */
+    /** Returns the maximum size of one compaction step, provided that its input files can be split. */
     long mostAtOnce() {
         return Math.min(MOST_AT_ONCE, directory.toFile().getTotalSpace() / SHARE_AT_ONCE);
     }
 
-    /** Before a compaction of everything, which goes on in steps: it may take all there is. */
+    /** Lifts the space limit before a full compaction, which runs in steps. Throws if too little space is free. */
     void allow(long left) {
         long needed = Math.min(left, 2 * mostAtOnce());
         if (needed + kept() > usable()) {
@@ -100,9 +100,9 @@ final class Room {
     }
 
     /**
-     * Before a flush.
+     * Checks the free space before a flush.
      *
-     * @throws StorageException of kind FULL when there is no room for so many bytes
+     * @throws StorageException of kind FULL if the given number of bytes does not fit
      */
     void requireFor(long flushed) {
         look();
@@ -115,15 +115,15 @@ final class Room {
     }
 
     /**
-     * What new records may still take. Deletions take room too, until a compaction has written again what is left
-     * beside them, so that more is kept back than by other engines.
+     * Returns the bytes available for new records. Deletions also take space until a compaction rewrites the surviving
+     * records, so this backend reserves more than the others.
      */
     long left() {
         long kept = Math.min(KEPT_TO_COMPACT, directory.toFile().getTotalSpace() / 8);
         return Math.max(0, Volume.room(directory, 0) - kept);
     }
 
-    /** Whether compactions may have been put off. */
+    /** Returns true if free space is so low that compactions may have been deferred. */
     boolean isTight() {
         return usable() < TIGHT_AT * kept();
     }

@@ -7,8 +7,8 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.Snapshot;
 
 /**
- * One snapshot for all views that are opened between two commits: opening a view then costs no call into native code.
- * All under the monitor of the gate.
+ * Shares one snapshot among all views that are opened between two commits, so that opening a view needs no native call.
+ * All state is guarded by the gate's monitor.
  */
 final class Snapshots {
     private final RocksDB db;
@@ -22,9 +22,9 @@ final class Snapshots {
         this.latest = new Shared(null);
     }
 
-    /** A snapshot with its options, and by how many it is used; the one that is current counts as a user. */
+    /** A reference-counted snapshot with its read options. Being the current snapshot counts as one reference. */
     final class Shared {
-        // this store deletes key by key: what looks for deleted ranges would be work for nothing in every cursor
+        // This store never deletes ranges, so cursors can skip the check for range tombstones.
         final ReadOptions options = new ReadOptions().setIgnoreRangeDeletions(true);
         private final @Nullable Snapshot snapshot;
         private int users = 1;
@@ -47,7 +47,7 @@ final class Snapshots {
         }
     }
 
-    /** Shows the last commit; counts as used by the caller. */
+    /** Returns a snapshot of the last commit. The caller must drop the reference. */
     Shared current() {
         synchronized (gate) {
             Shared shared = current;
@@ -60,13 +60,13 @@ final class Snapshots {
         }
     }
 
-    /** Returns the view of a transaction, which needs no snapshot because nobody else writes. */
+    /** Returns the read options for the write transaction, which needs no snapshot because it is the only writer. */
     Shared latest() {
         latest.users++;
         return latest;
     }
 
-    /** After a commit: views from now on need a newer one. */
+    /** Drops the current snapshot after a commit, so that new views take a new one. */
     void retire() {
         synchronized (gate) {
             if (current != null) {

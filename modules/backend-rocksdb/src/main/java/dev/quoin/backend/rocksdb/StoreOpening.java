@@ -22,14 +22,14 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** Opens a store: finds out what is there, and refuses what is damaged. */
+/** Opens a store, and rejects it if it is damaged. */
 final class StoreOpening {
     private StoreOpening() {}
 
     /**
-     * Opens the store of a context.
+     * Opens the store in the context's directory.
      *
-     * @param scansDirectly cursors may use {@link DirectScan}
+     * @param scansDirectly true if cursors may use {@link DirectScan}
      */
     static StorageBackend open(RocksdbConfig config, StorageBackendContext context, boolean scansDirectly) {
         Path directory = context.directory().toAbsolutePath().normalize();
@@ -77,8 +77,9 @@ final class StoreOpening {
     }
 
     /**
-     * After a flush without room RocksDB waits until a memtable's size, as it was when the store was opened, is free.
-     * So it is small then on a small disk, and larger from here on: {@link Room} says when to flush.
+     * Raises the memtable size after open. After a flush fails on a full disk, RocksDB waits until the free space
+     * reaches the memtable size that was set at open. A store on a small disk is therefore opened with small memtables,
+     * and {@link Room} decides when to flush.
      */
     private static void growMemtables(RocksDB db, List<ColumnFamilyHandle> families, long size)
             throws RocksDBException {
@@ -115,7 +116,10 @@ final class StoreOpening {
         }
     }
 
-    /** RocksDB would make a new, empty store where the file CURRENT is missing, also when all others are there. */
+    /**
+     * Returns true if a store exists. Throws if only the CURRENT file is missing, because RocksDB would then create an
+     * empty store.
+     */
     private static boolean isPresent(Path directory) {
         if (Files.exists(directory.resolve("CURRENT"))) {
             return true;

@@ -6,11 +6,11 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.TableProperties;
 
 /**
- * An estimate of the data that a full compaction leaves of a table, by the numbers of records and deletions in its
- * files. Each deletion takes one record along. Versions that were written over are not known here, so it may be less.
+ * An estimate of how much of a table survives a full compaction, based on the record and tombstone counts of its files.
+ * Each tombstone removes one record. Overwritten versions are not counted, so the actual size may be smaller.
  *
- * @param files the size of all files now
- * @param left about how much of it is left at most
+ * @param files the current total file size
+ * @param left the approximate upper bound on the surviving size
  */
 record Survivors(long files, long left) {
     static Survivors of(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {
@@ -25,7 +25,7 @@ record Survivors(long files, long left) {
         return new Survivors(files, share(files, entries, deletions));
     }
 
-    /** The part of a size that the records without their deletions take. */
+    /** Returns the part of {@code size} that remains after subtracting tombstones and the records that they delete. */
     static long share(long size, long entries, long deletions) {
         return entries == 0 ? 0 : (long) (size * (double) Math.max(0, entries - 2 * deletions) / entries);
     }

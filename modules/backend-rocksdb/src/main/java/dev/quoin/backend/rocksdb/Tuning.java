@@ -3,12 +3,12 @@ package dev.quoin.backend.rocksdb;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
+ * The optimizations of this module. Zero or false disables one, and benchmarks/tricks measures the effect.
  *
- * @param directScan scans use {@link DirectScan}. A list costs less; it leans on the inside of one version of RocksDB
+ * @param directScan true if scans use {@link DirectScan}, which makes lists cheaper but relies on the internals of one
+ *     RocksDB version
  */
 record Tuning(boolean directScan) {
-    /** Reads the knobs. */
     static Tuning of(Knobs knobs) {
         return new Tuning(knobs.isOn("rocksdb.direct-scan"));
     }

@@ -1,4 +1,4 @@
-/** The storage backend on RocksDB: a column family for each table, no write-ahead log of its own, atomic flushes. */
+/** The RocksDB storage backend. It uses one column family per table and atomic flushes, with RocksDB's WAL disabled. */
 @NullMarked
 package dev.quoin.backend.rocksdb;
 

@@ -16,9 +16,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another version of RocksDB than the tested one is scanned by way of JNI, with the same answers. */
+/** Tests that an untested RocksDB version is scanned through JNI, with the same results. */
 class RocksdbJniScanTest implements BoundsTests, IterationTests, ScanTests {
-    /** A scan is long enough to go on directly. */
+    /** Enough records for a scan to switch to direct calls. */
     private static final byte RECORDS = 40;
 
     private static final String ANOTHER_VERSION = "10.10.2";
@@ -37,12 +37,12 @@ class RocksdbJniScanTest implements BoundsTests, IterationTests, ScanTests {
     }
 
     @Test
-    void anotherVersionIsNotScannedDirectly() {
+    void untestedVersionUsesJni() {
         assertThat(scansDirectly(open())).isFalse();
     }
 
     @Test
-    void theVersionInUseIsTheOneThatWasTested() {
+    void bundledVersionIsTheTestedVersion() {
         StorageBackendProvider shipped = new RocksdbBackendProvider();
         assertThat(scansDirectly(shipped.open(
                         shipped.configSpec().read(config()), new StorageBackendContext(folder, List.of(ONE, TWO)))))

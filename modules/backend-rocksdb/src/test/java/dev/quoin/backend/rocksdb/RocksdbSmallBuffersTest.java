@@ -6,7 +6,10 @@ import dev.quoin.testkit.storage.DamageTests;
 import dev.quoin.testkit.storage.InProcessStorageConformance;
 import java.util.Map;
 
-/** With small buffers and files and with most values in blob files, so that flushes and compactions happen here. */
+/**
+ * Runs the conformance tests with small buffers and files, and with most values in blob files, to force flushes and
+ * compactions.
+ */
 class RocksdbSmallBuffersTest extends InProcessStorageConformance implements CrashTests, DamageTests {
     @Override
     public StorageBackendProvider provider() {

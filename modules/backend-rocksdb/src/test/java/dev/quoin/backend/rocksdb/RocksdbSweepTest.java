@@ -14,7 +14,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A sweep leaves the cache alone; a cursor fills it. */
+/** Tests that a sweep bypasses the block cache, whereas a cursor fills it. */
 class RocksdbSweepTest implements StorageFixture {
     private static final int RECORDS = 16_000;
     private static final int VALUE_BYTES = 1000;
@@ -33,7 +33,7 @@ class RocksdbSweepTest implements StorageFixture {
     }
 
     @Test
-    void sweepLeavesTheCacheAlone() {
+    void sweepDoesNotFillBlockCache() {
         try (StorageBackend backend = open()) {
             fill(backend);
             backend.sync();

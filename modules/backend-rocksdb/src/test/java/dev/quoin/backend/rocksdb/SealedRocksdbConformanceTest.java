@@ -10,11 +10,11 @@ import dev.quoin.testkit.storage.InProcessStorageConformance;
 import dev.quoin.testkit.storage.LockTests;
 
 /**
- * The contract holds for the encrypted store over this backend too. The tests of lost power are left to the backend's
- * own class: here it merges files after a sync, because pages were replaced, and those tests presume that it does not.
+ * Runs the conformance tests on an encrypted RocksDB store. The power-loss tests run only on the plain backend: they
+ * assume that no compaction follows a sync, but here replaced pages trigger one.
  */
 class SealedRocksdbConformanceTest extends InProcessStorageConformance implements CrashTests, DamageTests, LockTests {
-    /** With a constructor without arguments, as the kit wants it. */
+    /** A provider with the no-argument constructor that the conformance kit requires. */
     public static final class Provider extends SealedBackendProvider {
         public Provider() {
             super(
@@ -29,7 +29,7 @@ class SealedRocksdbConformanceTest extends InProcessStorageConformance implement
         return new Provider();
     }
 
-    /** The backend finds most damage itself, and its own test flips many bits. */
+    /** Flips few bits, because the backend detects most damage itself and its own test flips many. */
     @Override
     public int flipsPerFile() {
         return 6;
