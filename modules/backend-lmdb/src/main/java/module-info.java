@@ -1,4 +1,4 @@
-/** The storage backend on LMDB. A plugin: it provides, and exports nothing. */
+/** The LMDB storage backend. This plugin provides a service and exports no packages. */
 module dev.quoin.backend.lmdb {
     requires static org.jspecify;
     requires dev.quoin.api;

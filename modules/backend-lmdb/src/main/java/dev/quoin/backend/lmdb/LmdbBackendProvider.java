@@ -17,9 +17,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Provides the backend on LMDB. */
+/** Provides the LMDB backend. */
 public final class LmdbBackendProvider implements StorageBackendProvider {
-    /** Makes the provider that the service loader finds. */
     public LmdbBackendProvider() {}
 
     @Override
@@ -51,7 +50,10 @@ public final class LmdbBackendProvider implements StorageBackendProvider {
         return new LayeredBackend(directory.toString(), store, context.tables().size(), read.memtableSize());
     }
 
-    /** Some systems promise addresses that they do not have for a file, so that only a try tells. */
+    /**
+     * Opens the store, halving the map size until the mapping succeeds. Some systems grant an anonymous mapping but
+     * refuse a file mapping of the same size, so only an attempt is conclusive.
+     */
     private static LmdbStore open(Lmdb lmdb, LmdbConfig config, Path directory, List<Table> tables) {
         LmdbConfig tried = config;
         while (true) {

@@ -12,11 +12,11 @@ import java.lang.System.Logger.Level;
 import java.util.Optional;
 
 /**
- * The settings of this backend.
+ * The configuration of this backend.
  *
- * @param maxSize bytes that the file may grow to
- * @param memtableSize bytes of the heap for commits that were not synced
- * @param readers views open at a time
+ * @param maxSize the maximum size of the data file, in bytes
+ * @param memtableSize the heap limit for unsynced commits, in bytes
+ * @param readers the maximum number of concurrently open views
  */
 record LmdbConfig(long maxSize, long memtableSize, int readers, Optional<String> nativeLibraryDir) {
     private static final Logger LOG = System.getLogger(LmdbConfig.class.getName());
@@ -52,8 +52,8 @@ record LmdbConfig(long maxSize, long memtableSize, int readers, Optional<String>
             .build();
 
     /**
-     * The same with a smaller file where this process has too few addresses: it is mapped twice, by LMDB and by us, and
-     * the rest of the process needs some too.
+     * Returns a copy with a smaller maximum size if the process lacks address space. The file is mapped twice, by LMDB
+     * and by the page reader, and the rest of the process needs address space too.
      */
     LmdbConfig fitting() {
         long size = maxSize;
@@ -63,12 +63,12 @@ record LmdbConfig(long maxSize, long memtableSize, int readers, Optional<String>
         return size == maxSize ? this : withMaxSize(size);
     }
 
-    /** Returns false when the map is already as small as a store can use. */
+    /** Returns false if the map already has the minimum usable size. */
     boolean canBeSmaller() {
         return maxSize > LEAST_MAP;
     }
 
-    /** The same with a data file that may grow to half the size. */
+    /** Returns a copy with half the maximum size. */
     LmdbConfig smaller() {
         return withMaxSize(maxSize / 2);
     }

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cursor over a table within bounds. Where the node under it is a bucket of long keys, it moves within the bucket
- * first.
+ * A bounded cursor over a table. If the current node is a bucket of long keys, the cursor iterates over the bucket
+ * before it moves to another node.
  */
 final class LmdbCursor implements Cursor {
     private final Pages pages;
@@ -25,7 +25,7 @@ final class LmdbCursor implements Cursor {
     private final byte @Nullable [] to;
     private final MovingWindow window;
     private boolean standing;
-    /** Keys and values of the bucket under the cursor, empty when it is on a plain record. */
+    /** Alternating keys and values of the current bucket. Empty if the cursor is on a plain record. */
     private List<byte[]> bucket = List.of();
 
     private int inBucket;
@@ -67,7 +67,7 @@ final class LmdbCursor implements Cursor {
         if (!LongKeys.isLong(key)) {
             return standFrom(from, enter(tree.seekBefore(key), true));
         }
-        // behind the bucket of the key, and back from there
+        // Seek backward from just past the key's bucket.
         byte[] behind = LongKeys.bucket(key);
         behind[LongKeys.DIRECT] = 1;
         boolean on = enter(tree.seekBefore(behind), true);
@@ -108,7 +108,7 @@ final class LmdbCursor implements Cursor {
         return enter(back ? tree.previous() : tree.next(), back);
     }
 
-    /** Opens the bucket that the tree's cursor may stand on now. */
+    /** Loads the bucket if the tree cursor is now positioned on one. */
     private boolean enter(boolean on, boolean atLast) {
         bucket = List.of();
         inBucket = 0;
@@ -120,19 +120,19 @@ final class LmdbCursor implements Cursor {
         return on;
     }
 
-    /** After a move forward, which began within the lower bound. */
+    /** Checks the upper bound after a forward move, which cannot cross the lower bound. */
     private boolean standBefore(byte @Nullable [] bound, boolean on) {
         standing = on && (bound == null || compare(bound) > 0);
         return standing;
     }
 
-    /** After a move backward, which began within the upper bound. */
+    /** Checks the lower bound after a backward move, which cannot cross the upper bound. */
     private boolean standFrom(byte @Nullable [] bound, boolean on) {
         standing = on && (bound == null || compare(bound) <= 0);
         return standing;
     }
 
-    /** A bound with the key here. */
+    /** Compares a bound with the current key. */
     private int compare(byte[] bound) {
         return bucket.isEmpty()
                 ? pages.compare(bound, tree.node())

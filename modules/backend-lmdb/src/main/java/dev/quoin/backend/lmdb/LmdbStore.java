@@ -28,10 +28,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The engine below the memtable: LMDB writes, durably at each commit; {@link Pages} reads. */
+/** The engine beneath the memtable. LMDB writes, with a sync on each commit, and {@link Pages} reads. */
 final class LmdbStore implements BaseStore {
     private static final int LEAST_PAGES = 4096;
-    /** The least that a write adds to {@link Memtable#lastBytes}. */
+    /** Minimum number of bytes that a write adds to {@link Memtable#lastBytes}. */
     private static final int LEAST_WRITE = 64;
 
     private final Path directory;
@@ -46,7 +46,7 @@ final class LmdbStore implements BaseStore {
     private final ReadSlots slots;
     private volatile State state;
 
-    /** The state that readers see: the roots of the tables after one transaction. */
+    /** The state visible to readers: the table roots after one transaction. */
     record State(Meta meta, long[] roots, long metaRoot, long usedPages) {}
 
     private LmdbStore(
@@ -86,7 +86,7 @@ final class LmdbStore implements BaseStore {
             sums = Sums.open(directory);
             DataFile found = check(directory, sums);
             int readers = config.readers() + ReadSlots.KEPT;
-            // Behind the bound there is some room to delete, for which LMDB also needs new pages.
+            // Map some space beyond the limit, because LMDB needs new pages even for deletions.
             long mapped = config.maxSize() + 2 * Volume.kept(config.maxSize());
             environment = Environment.open(lmdb, directory, mapped, tables.size() + 1, readers);
             syncNames(directory);
@@ -111,7 +111,10 @@ final class LmdbStore implements BaseStore {
         }
     }
 
-    /** The two files come and go together; a file of LMDB that was never written to may lack its sums. */
+    /**
+     * Checks that the data and checksum files either both exist or are both absent. Only a data file that was never
+     * written may lack checksums.
+     */
     private static @Nullable DataFile check(Path directory, Sums sums) {
         boolean present = DataFile.isPresent(directory);
         if (!present && sums.txnId() > 0) {
@@ -125,8 +128,8 @@ final class LmdbStore implements BaseStore {
     }
 
     /**
-     * The process died between LMDB's commit and the stamp: the state before is still there, so the sums can be taken
-     * again.
+     * Recomputes the checksums if the process crashed between LMDB's commit and the stamp. This is possible because the
+     * previous state is still intact.
      */
     private void repairSums(DataFile found) {
         grow(found.newest());
@@ -142,7 +145,7 @@ final class LmdbStore implements BaseStore {
     }
 
     private int openDatabases(Meta before) {
-        // LMDB reads the whole main tree for this, so it must be sound
+        // LMDB reads the whole main tree here, so verify its checksums first.
         Tree.forEach(pages, before.main().root(), node -> {});
         Tree.forEach(pages, before.free().root(), pages::value);
         try (WriteTransaction txn = environment.write()) {
@@ -193,7 +196,7 @@ final class LmdbStore implements BaseStore {
     }
 
     private BaseView view(ReadSlots.Slot slot) {
-        // after the slot is taken: the slot protects this state and all later ones
+        // Read the state only after taking the slot, which protects the current state and all later ones.
         return new LmdbView(pages, state.roots, slots, slot);
     }
 
@@ -201,7 +204,7 @@ final class LmdbStore implements BaseStore {
     public void apply(Memtable writes, long appliedIndex) {
         State before = state;
         requireBound(writes);
-        // Before anything is written: once LMDB has committed, the sums must not fail for lack of room.
+        // Grow the checksum file first. After LMDB has committed, writing checksums must not fail on a full disk.
         sums.grow(before.meta.lastPage() + pagesFor(writes, before));
         Tree.forEach(pages, before.meta.free().root(), pages::value);
         try (WriteTransaction txn = environment.write()) {
@@ -219,7 +222,10 @@ final class LmdbStore implements BaseStore {
         state = readState(pages.newestMeta());
     }
 
-    /** Beyond the bound the store takes only what is small: deletions, which make room. */
+    /**
+     * Rejects writes that would exceed the size limit. Small batches are still accepted, so that deletions can free
+     * space.
+     */
     private void requireBound(Memtable writes) {
         long grown = inUseBytes() + writes.lastBytes();
         if (grown > maxSize && writes.lastBytes() > Volume.kept(maxSize)) {
@@ -234,7 +240,7 @@ final class LmdbStore implements BaseStore {
         return (state.meta.lastPage() + 1) * Pages.SIZE;
     }
 
-    /** More than the writes can take: they change each page once at most, and bring their own size. */
+    /** Returns an upper bound on the pages that the writes need: one copy of each changed page, plus their own size. */
     private static long pagesFor(Memtable writes, State before) {
         return LEAST_PAGES
                 + Math.min(writes.lastBytes() / LEAST_WRITE, before.usedPages)
@@ -255,7 +261,7 @@ final class LmdbStore implements BaseStore {
         return state.usedPages * Pages.SIZE;
     }
 
-    /** Space that was freed is used again. A part of the largest size is kept back, as {@link Volume} does. */
+    /** Returns the available bytes, including freed pages. Reserves part of the size limit, as {@link Volume} does. */
     @Override
     public long room() {
         long free = fileBytes() - inUseBytes();
@@ -284,7 +290,7 @@ final class LmdbStore implements BaseStore {
         }
     }
 
-    /** Nobody writes meanwhile, because applying and copying exclude each other. */
+    /** Copies and syncs a file. There are no concurrent writes, because apply and checkpoint never overlap. */
     private static void copy(Path from, Path to) throws IOException {
         Files.copy(from, to);
         try (FileChannel channel = FileChannel.open(to, StandardOpenOption.WRITE)) {

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One state of the file: the roots of its tables. */
+/** A view of one state of the data file, defined by its table roots. */
 final class LmdbView implements BaseView {
     private final Pages pages;
     private final long[] roots;

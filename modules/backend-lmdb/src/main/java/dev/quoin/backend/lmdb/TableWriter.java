@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the writes to one table into a transaction. Checks the pages that LMDB will read on the way, because LMDB itself
- * trusts them.
+ * Adds the writes for one table to a transaction. First verifies the checksums of the pages that LMDB will read,
+ * because LMDB does not validate them.
  */
 final class TableWriter {
     private final Pages pages;
@@ -50,7 +50,9 @@ final class TableWriter {
         }
     }
 
-    /** Keys come in order, so those of one bucket come together but for keys that are no longer than its prefix. */
+    /**
+     * Writes a long key to its bucket. Keys arrive in order, so the keys of a bucket are consecutive among long keys.
+     */
     private void writeLong(byte[] key, byte[] value) {
         byte[] its = LongKeys.bucket(key);
         if (!Arrays.equals(its, bucketKey)) {

@@ -1,7 +1,7 @@
 /**
- * The storage backend on LMDB: writes go through LMDB's own library, reads through a reader of its pages that checks
- * each against a checksum. LMDB has no checksums, and ends the process on some damaged pages. The library is called
- * through Java's foreign-function interface, because the writer needs few functions and no jar of bindings.
+ * The LMDB storage backend. Writes go through the LMDB library. Reads go through a page reader that verifies a checksum
+ * for each page, because LMDB has no checksums and some damaged pages make it crash the process. The writer needs only
+ * a few functions, so it calls them through Java's foreign function API instead of a bindings library.
  */
 @NullMarked
 package dev.quoin.backend.lmdb;

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A process with fewer addresses than the default size of the data file takes gets a smaller file, and a line about it.
- */
+/** Tests that a process with too little address space for the default maximum size lowers the limit and logs it. */
 @EnabledOnOs(OS.LINUX)
 class LmdbFewAddressesTest {
     private static final String LIMIT = "24000000";
@@ -26,7 +24,7 @@ class LmdbFewAddressesTest {
     Path directory;
 
     @Test
-    void getASmallerFile() throws Exception {
+    void lowersMaxSizeIfAddressSpaceIsLimited() throws Exception {
         Process process = new ProcessBuilder(
                         "sh",
                         "-c",
@@ -46,7 +44,7 @@ class LmdbFewAddressesTest {
         assertThat(output).contains("too few addresses for --lmdb-max-size=68719476736");
     }
 
-    /** Opens a store with the defaults and writes to it. */
+    /** Opens a store with the default configuration and writes to it. */
     static final class Opening {
         private static final Table TABLE = new Table(0, "records");
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The data file has a largest size, and may have been given a larger one before. */
+/** Tests the size limit of the data file, including a limit that was lowered after the file grew. */
 class LmdbMaxSizeTest {
     private static final Table TABLE = new Table(0, "records");
     private static final int RECORDS = 4000;
@@ -26,7 +26,7 @@ class LmdbMaxSizeTest {
     Path directory;
 
     @Test
-    void aFileLargerThanItMayBeNowIsReadAndTakesNoMore() {
+    void fileAboveLoweredLimitIsReadableButCannotGrow() {
         try (StorageBackend backend = open("64MiB")) {
             write(backend, 1);
             backend.sync();
@@ -40,9 +40,9 @@ class LmdbMaxSizeTest {
         }
     }
 
-    /** Deletions move values into the history, and a compaction deletes them there before the next sync. */
+    /** Deletions move values into the history, and a compaction may delete them there before the next sync. */
     @Test
-    void whatWasPutAndDeletedSinceTheLastSyncTakesNoRoom() {
+    void recordsPutAndDeletedBetweenSyncsTakeNoSpace() {
         try (StorageBackend backend = open("8MiB")) {
             write(backend, 1);
             backend.sync();

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** As many views as there may be keep further ones out, for as long as they are open, and never the writer. */
+/** Tests that the view limit rejects further readers until a view closes, and never blocks the writer. */
 class LmdbMaxViewsTest {
     private static final Table TABLE = new Table(0, "records");
     private static final int MOST = 16;
@@ -26,7 +26,7 @@ class LmdbMaxViewsTest {
     Path directory;
 
     @Test
-    void areBusyAndNotDamaged() {
+    void viewLimitReportsBusyWithoutBlockingWriter() {
         LmdbBackendProvider provider = new LmdbBackendProvider();
         try (StorageBackend backend = provider.open(
                 provider.configSpec().read(Map.of("max-views", Integer.toString(MOST))),

@@ -25,7 +25,7 @@ import org.lmdbjava.Dbi;
 import org.lmdbjava.Env;
 import org.lmdbjava.Txn;
 
-/** Another program for LMDB's files reads what the backend wrote, and writes what the backend reads. */
+/** Tests that lmdbjava can read the backend's files, and that the backend can read lmdbjava's writes. */
 class LmdbjavaTest implements StorageFixture {
     private static final long SPACE = 256L << 20;
     private static final long SEED = 20_251_129;
@@ -44,7 +44,7 @@ class LmdbjavaTest implements StorageFixture {
     }
 
     @Test
-    void itReadsWhatTheBackendWrote() {
+    void lmdbjavaReadsBackendWrites() {
         TreeMap<String, String> written = write(5);
         assertThat(records("table.one")).isEqualTo(written);
         assertThat(records("table.two")).isEmpty();
@@ -58,10 +58,10 @@ class LmdbjavaTest implements StorageFixture {
     }
 
     @Test
-    void theBackendReadsWhatItWrote() {
+    void backendReadsLmdbjavaWrites() {
         TreeMap<String, String> expected = write(3);
         Random random = new Random(SEED + 1);
-        // One transaction: to the backend that looks like a process that died before it could stamp the sums.
+        // To the backend, a single external transaction looks like a crash before the checksums were stamped.
         change(table -> {
             for (int i = 0; i < 2000; i++) {
                 String key = "k" + random.nextInt(6000);
@@ -82,7 +82,7 @@ class LmdbjavaTest implements StorageFixture {
     }
 
     @Test
-    void moreThanOneTransactionOfAnotherIsRefused() {
+    void rejectsMoreThanOneExternalTransaction() {
         write(2);
         change(table -> table.put("a", "1"));
         change(table -> table.put("b", "2"));
@@ -92,7 +92,7 @@ class LmdbjavaTest implements StorageFixture {
                 .hasMessageContaining("data.mdb");
     }
 
-    /** Writes in some commits with syncs between them, so that pages are freed and used again. */
+    /** Writes several commits with a sync after each, so that pages are freed and reused. */
     private TreeMap<String, String> write(int commits) {
         TreeMap<String, String> records = new TreeMap<>();
         Random random = new Random(SEED);
@@ -118,7 +118,7 @@ class LmdbjavaTest implements StorageFixture {
         return records;
     }
 
-    /** Now and then so long that it lies on pages of its own. */
+    /** Returns a random value, which is occasionally long enough to need overflow pages. */
     private static String value(Random random) {
         int length = random.nextInt(20) == 0 ? random.nextInt(30_000) : random.nextInt(100);
         return String.valueOf((char) ('a' + random.nextInt(26))).repeat(length);

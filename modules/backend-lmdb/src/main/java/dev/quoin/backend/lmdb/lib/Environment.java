@@ -11,7 +11,7 @@ import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** LMDB's environment: the open file, as its writer sees it. */
+/** An LMDB environment: the writer's handle to the open data file. */
 public final class Environment implements AutoCloseable {
     private static final int FILE_MODE = 0644;
 
@@ -28,11 +28,11 @@ public final class Environment implements AutoCloseable {
     }
 
     /**
-     * Opens the file in a directory.
+     * Opens the data file in a directory.
      *
-     * @param maxSize bytes that the file may grow to
-     * @param databases how many of its databases will have a handle
-     * @param readers how many read transactions may be open at a time
+     * @param maxSize the maximum file size, in bytes
+     * @param databases the number of databases that will be opened
+     * @param readers the maximum number of concurrent read transactions
      */
     public static Environment open(Lmdb lmdb, Path directory, long maxSize, int databases, int readers) {
         Path file = directory.resolve(DataFile.NAME);
@@ -41,7 +41,7 @@ public final class Environment implements AutoCloseable {
             check(lmdb, file, lmdb.envCreate(out));
             MemorySegment handle = out.get(ValueLayout.ADDRESS, 0);
             try {
-                // those that are stored but not asked for need no handle
+                // Databases that exist in the file but are not opened need no handle.
                 check(lmdb, file, lmdb.envConfigure(handle, maxSize, databases, readers));
                 MemorySegment path = scratch.allocateFrom(directory.toString());
                 int opened = lmdb.envOpen(handle, path, Lmdb.NO_TLS | Lmdb.NO_READ_AHEAD, FILE_MODE);
@@ -57,7 +57,7 @@ public final class Environment implements AutoCloseable {
         }
     }
 
-    /** How many bytes the file may grow to. */
+    /** Returns the maximum file size, in bytes. */
     public long maxSize() {
         return maxSize;
     }
@@ -84,12 +84,12 @@ public final class Environment implements AutoCloseable {
         return handle;
     }
 
-    /** The whole file and what it may grow to, for readers. */
+    /** Maps the file for readers, up to its maximum size. */
     public MemorySegment map() {
         try (Arena scratch = Arena.ofConfined()) {
             MemorySegment descriptor = scratch.allocate(ValueLayout.JAVA_INT);
             check(lmdb.envDescriptor(handle, descriptor));
-            // a file that is larger than it may be now stays readable
+            // A file that exceeds the current limit must remain readable.
             return FileMap.of(file, descriptor.get(ValueLayout.JAVA_INT, 0), Math.max(maxSize, Files.size(file)));
         } catch (IOException e) {
             throw StorageErrors.of(file, e);

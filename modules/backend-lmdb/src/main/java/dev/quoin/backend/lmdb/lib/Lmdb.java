@@ -13,7 +13,7 @@ import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
-/** The functions of liblmdb that the writer needs. Each returns LMDB's result code; 0 is success. */
+/** Bindings for the liblmdb functions that the writer needs. Integer results are LMDB result codes; 0 means success. */
 public final class Lmdb {
     static final int NO_TLS = 0x200000;
     static final int NO_READ_AHEAD = 0x800000;
@@ -68,7 +68,7 @@ public final class Lmdb {
         return Linker.nativeLinker().downcallHandle(symbols.findOrThrow(name), FunctionDescriptor.ofVoid(arguments));
     }
 
-    /** The handles throw nothing themselves. */
+    /** Wraps an exception that cannot occur, because native downcalls do not throw. */
     private static AssertionError impossible(Throwable e) {
         return new AssertionError(e);
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Turns LMDB's codes into our errors. */
+/** Converts LMDB result codes to storage exceptions. */
 final class LmdbErrors {
     static final int NOT_FOUND = -30798;
     private static final int READERS_FULL = -30790;
@@ -15,7 +15,7 @@ final class LmdbErrors {
     static final int ENOMEM = 12;
     private static final int ENOSPC = 28;
     private static final int EDQUOT = 122;
-    /** LMDB writes up to so much at a time. */
+    /** Maximum size of a single write by LMDB. */
     private static final long LARGEST_WRITE = 4L << 20;
 
     private LmdbErrors() {}
@@ -28,7 +28,7 @@ final class LmdbErrors {
             case ENOMEM -> new StorageException(Kind.IO, text + " (lower --lmdb-max-size)");
             case ENOSPC, EDQUOT -> new StorageException(Kind.FULL, text);
             case EIO -> inputOutput(file, text);
-            // LMDB's own codes but those above say that the file is not as LMDB left it
+            // All other LMDB-specific codes, which are negative, indicate a corrupt file.
             default -> new StorageException(code < 0 ? Kind.CORRUPT : Kind.IO, text);
         };
     }
@@ -37,7 +37,7 @@ final class LmdbErrors {
         return new StorageException(Kind.BUSY, file + ": too many reads at a time (raise --lmdb-max-views)");
     }
 
-    /** LMDB calls it so, too, when the disk took a part of what it wrote only, which is how it becomes full. */
+    /** Classifies EIO. LMDB also reports a short write as EIO, and a full disk causes short writes. */
     private static StorageException inputOutput(Path file, String text) {
         try {
             long left = Files.getFileStore(file).getUsableSpace();

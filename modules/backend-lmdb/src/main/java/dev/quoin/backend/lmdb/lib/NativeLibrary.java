@@ -15,11 +15,13 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the native library in a folder where it lies extracted, or extracts it from the jar; loads it once. */
+/**
+ * Loads the native library once, either from a directory with a pre-extracted copy or by extracting it from the jar.
+ */
 public final class NativeLibrary {
     /**
-     * Names the folder where the library lies extracted; the configuration wins over it, and it over the JVM's folders
-     * for libraries.
+     * System property that names the pre-extracted library's directory. It overrides {@code java.library.path}, and the
+     * configuration overrides it.
      */
     static final String DIRECTORY_PROPERTY = "quoin.lmdb.native-library-dir";
 
@@ -73,7 +75,7 @@ public final class NativeLibrary {
         }
     }
 
-    /** Once it is mapped, its name is no longer needed. */
+    /** Deletes the extracted file, which is no longer needed once it is mapped. */
     private static void remove(@Nullable Path file) {
         if (file != null) {
             try {
@@ -93,7 +95,10 @@ public final class NativeLibrary {
         return processor + (isMusl(processor) ? "-linux-musl.so" : "-linux-gnu.so");
     }
 
-    /** Whether this Java runs on Alpine's C library. A system may have both, so what is mapped decides. */
+    /**
+     * Returns true if this JVM runs on musl, Alpine's C library. A system may have both musl and glibc, so this checks
+     * which one is mapped.
+     */
     private static boolean isMusl(String processor) {
         String linker = "/lib/ld-musl-" + processor + ".so.1";
         if (!Files.exists(Path.of(linker))) {

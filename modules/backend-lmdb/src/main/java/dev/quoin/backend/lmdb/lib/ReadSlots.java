@@ -7,11 +7,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * LMDB's read transactions, used only to keep the pages of a state from being written to again. Kept for reuse, because
- * renewing one is cheap.
+ * A pool of LMDB read transactions, which serve only to keep LMDB from reusing the pages of a state. They are pooled
+ * because renewing one is cheap. Thread-safe.
  */
 public final class ReadSlots implements AutoCloseable {
-    /** For the writer, which also needs one, and may still have the one before. */
+    /** Slots reserved for the writer, which needs one and may still hold its previous one. */
     public static final int KEPT = 4;
 
     private final Environment environment;
@@ -19,16 +19,16 @@ public final class ReadSlots implements AutoCloseable {
     private final Deque<Slot> idle = new ArrayDeque<>();
     private int taken;
 
-    /** One read transaction, which is open while its view is. */
+    /** A read transaction that is active for as long as its view is open. */
     public record Slot(MemorySegment txn) {}
 
-    /** @param most how many readers may have at a time; the environment has {@link #KEPT} more */
+    /** Creates a pool of {@code most} reader slots. The environment must allow {@link #KEPT} more. */
     public ReadSlots(Environment environment, int most) {
         this.environment = environment;
         this.most = most;
     }
 
-    /** For a reader, while there are some beside those for the writer. */
+    /** Takes a slot for a reader. Throws if only the writer's reserved slots are left. */
     public synchronized Slot take() {
         if (taken >= most) {
             throw LmdbErrors.tooManyViews(environment.file());

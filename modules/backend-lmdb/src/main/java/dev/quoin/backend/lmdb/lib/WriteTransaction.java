@@ -4,7 +4,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
-/** One of LMDB's write transactions; from one thread. */
+/** An LMDB write transaction. Confined to the thread that created it. */
 public final class WriteTransaction implements AutoCloseable {
     private static final long VALUE_AT = 16;
     private static final int KEY_ROOM = 512;
@@ -13,7 +13,7 @@ public final class WriteTransaction implements AutoCloseable {
     private final Lmdb lmdb;
     private final Arena arena = Arena.ofConfined();
     private final MemorySegment txn;
-    /** LMDB's two descriptors of a length and an address: the key's and the value's. */
+    /** Two MDB_val structs (length and address), for the key and the value. */
     private final MemorySegment keyDescriptor = arena.allocate(32, 8);
 
     private final MemorySegment valueDescriptor = keyDescriptor.asSlice(VALUE_AT);
@@ -39,7 +39,7 @@ public final class WriteTransaction implements AutoCloseable {
     public void put(int database, byte[] putKey, byte[] value) {
         setKey(putKey);
         valueDescriptor.set(ValueLayout.JAVA_LONG, 0, value.length);
-        // LMDB makes room and says where, which saves a copy
+        // MDB_RESERVE returns the address of the value's space, which saves a copy.
         environment.check(lmdb.put(txn, database, keyDescriptor, valueDescriptor, Lmdb.RESERVE));
         MemorySegment room = valueDescriptor.get(ValueLayout.ADDRESS, 8).reinterpret(value.length);
         MemorySegment.copy(value, 0, room, ValueLayout.JAVA_BYTE, 0, value.length);
@@ -59,7 +59,7 @@ public final class WriteTransaction implements AutoCloseable {
         keyDescriptor.set(ValueLayout.ADDRESS, 8, key);
     }
 
-    /** Durable on return. */
+    /** Commits the transaction. It is durable when this method returns. */
     public void commit() {
         ended = true;
         environment.check(lmdb.txnCommit(txn));

@@ -1,6 +1,6 @@
 /**
- * LMDB's library as the writer uses it: its functions, its environment and its transactions. This half depends on the
- * library's ABI, and not on the format of the file.
+ * The writer's bindings to the LMDB library: functions, environment and transactions. This package depends on the
+ * library's ABI, but not on the file format.
  */
 @NullMarked
 package dev.quoin.backend.lmdb.lib;

@@ -10,16 +10,16 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the data file before LMDB maps it, because LMDB trusts it: a file that is shorter than its meta page says
- * would end the process.
+ * Validates the data file before LMDB maps it. LMDB trusts the file, and would crash the process if the file were
+ * shorter than its meta page claims.
  *
  * @param newest the state that LMDB will open
- * @param before the state that the sums hold for, when that is the one before
+ * @param before the previous state if the checksums still describe that one, otherwise null
  */
 public record DataFile(Meta newest, @Nullable Meta before) {
     public static final String NAME = "data.mdb";
 
-    /** Finds the state that the sums hold for, or the one after it. */
+    /** Checks that the newest state is the one that the checksums describe, or its successor. */
     public static DataFile check(Path directory, Sums sums) {
         Path file = directory.resolve(NAME);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -37,7 +37,7 @@ public record DataFile(Meta newest, @Nullable Meta before) {
         }
     }
 
-    /** A file that has no sums must be one that LMDB made and no transaction was written to. */
+    /** Checks that a data file without checksums was created by LMDB and never written. */
     public static void checkUnused(Path directory) {
         Path file = directory.resolve(NAME);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -64,7 +64,9 @@ public record DataFile(Meta newest, @Nullable Meta before) {
         return Meta.read(buffer.flip());
     }
 
-    /** The newest is the one stamped, or the one after it when the process died before it could stamp. */
+    /**
+     * Matches the meta pages to the stamp. The newest is one transaction ahead if the process crashed before stamping.
+     */
     private static DataFile choose(Path file, Sums sums, Meta newest, Meta older) {
         if (newest.pageSize() != Pages.SIZE) {
             throw StorageErrors.corrupt(file, "pages of " + newest.pageSize() + " bytes, not of " + Pages.SIZE);

@@ -11,9 +11,9 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
 /**
- * One map of a file for as far as it may ever grow, by mmap(2) itself. Java's own maps end where the file ends, so a
- * file that grows would need one after the other, and a page counts as resident once for each. What lies behind the end
- * of the file must not be touched.
+ * Maps a file once, up to its maximum size, by calling mmap(2) directly. Java's mappings stop at the end of the file,
+ * so a growing file would need repeated mappings, and a page would count as resident once per mapping. Callers must not
+ * access memory beyond the end of the file.
  */
 public final class FileMap {
     private static final int PROT_NONE = 0;
@@ -32,8 +32,8 @@ public final class FileMap {
     private FileMap() {}
 
     /**
-     * Says whether this process still has so many addresses in a row. It has few where the processor uses 39 bits for
-     * them, and under a limit ({@code ulimit -v}).
+     * Returns true if the process has a contiguous free address range of the given size. Address space is scarce on
+     * processors with 39-bit addresses and under {@code ulimit -v}.
      */
     public static boolean fits(long bytes) {
         try {
@@ -53,7 +53,8 @@ public final class FileMap {
     }
 
     /**
-     * Maps an open file for reading. The map goes once nobody refers to it any more, so that a late reader finds it.
+     * Maps an open file read-only. The mapping is released only when it becomes unreachable, so a late reader cannot
+     * access unmapped memory.
      */
     public static MemorySegment of(Path file, int descriptor, long bytes) {
         try {

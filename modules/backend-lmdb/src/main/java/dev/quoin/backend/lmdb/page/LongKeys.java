@@ -8,9 +8,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * LMDB's keys have at most 511 bytes. A key of more than 500 is kept in a bucket with those that share its first 500
- * bytes: a record whose key is those and a zero byte, which sorts behind the key of just those bytes and before all
- * others that come after it.
+ * Stores keys that exceed LMDB's limit of 511 bytes. All keys that are longer than 500 bytes and share their first 500
+ * bytes go into one record, called a bucket. The bucket's key is that prefix plus a zero byte, so it sorts immediately
+ * after the key that equals the prefix.
  */
 public final class LongKeys {
     public static final int DIRECT = 500;
@@ -21,7 +21,7 @@ public final class LongKeys {
         return key.length > DIRECT;
     }
 
-    /** The key of the bucket for a long key. */
+    /** Returns the bucket key for a long key. */
     public static byte[] bucket(byte[] key) {
         byte[] bucket = Arrays.copyOf(key, DIRECT + 1);
         bucket[DIRECT] = 0;
@@ -32,7 +32,7 @@ public final class LongKeys {
         return keyLength == DIRECT + 1;
     }
 
-    /** The records of a bucket, in order, as whole keys and values in turn. */
+    /** Decodes a bucket into alternating full keys and values, in key order. */
     public static List<byte[]> read(byte[] prefix, ByteBuffer bucket) {
         List<byte[]> records = new ArrayList<>();
         ByteBuffer rest = bucket.duplicate();

@@ -6,9 +6,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the two meta pages of an LMDB 0.9 file: the page whose number is the transaction's modulo two.
+ * One of the two meta pages of an LMDB 0.9 file. A transaction writes the page whose number is its ID modulo 2.
  *
- * @param crc of the bytes that LMDB writes with a commit
+ * @param crc the checksum of the bytes that LMDB writes on commit
  */
 public record Meta(int pageSize, Db free, Db main, long lastPage, long txnId, int crc) {
     static final int LENGTH = 152;
@@ -20,7 +20,7 @@ public record Meta(int pageSize, Db free, Db main, long lastPage, long txnId, in
     private static final int LAST_PAGE_AT = 136;
     private static final int TXN_AT = 144;
 
-    /** The description of a tree in a meta page or in a record of the main tree. */
+    /** A tree descriptor, as stored in a meta page or in a record of the main tree. */
     public record Db(int depth, long branchPages, long leafPages, long overflowPages, long entries, long root) {
         static final int LENGTH = 48;
         static final long NO_ROOT = -1;
@@ -41,7 +41,7 @@ public record Meta(int pageSize, Db free, Db main, long lastPage, long txnId, in
         }
     }
 
-    /** Reads the first bytes of a page, or null when they are no meta page. */
+    /** Parses the start of a page. Returns null if it is not a meta page. */
     static @Nullable Meta read(ByteBuffer page) {
         ByteBuffer buffer = page.duplicate().order(ByteOrder.LITTLE_ENDIAN);
         if (buffer.limit() < LENGTH || buffer.getInt(MAGIC_AT) != MAGIC || buffer.getInt(MAGIC_AT + 4) != VERSION) {

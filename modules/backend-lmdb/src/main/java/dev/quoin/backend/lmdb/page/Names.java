@@ -3,9 +3,9 @@ package dev.quoin.backend.lmdb.page;
 import dev.quoin.api.storage.Table;
 import java.nio.charset.StandardCharsets;
 
-/** The names of a file's trees in its main tree. */
+/** The names under which the main tree lists the other trees. */
 public final class Names {
-    /** Holds the applied index. No table's tree has this name, because theirs have a dot in them. */
+    /** The tree that holds the applied index. It cannot collide with a table's tree, whose name contains a dot. */
     public static final byte[] META = bytes("meta");
 
     public static final byte[] APPLIED = bytes("applied");

@@ -4,7 +4,9 @@ import java.util.BitSet;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
-/** A set of page numbers of any size, in runs of neighbours, so that a few pages of a large file take little memory. */
+/**
+ * A sparse set of 64-bit page numbers. Uses one bitmap per range, so a few pages of a large file take little memory.
+ */
 final class PageSet {
     private static final int RUN_BITS = 16;
     private static final int IN_RUN = (1 << RUN_BITS) - 1;
@@ -25,7 +27,7 @@ final class PageSet {
         return run != null && run.get((int) page & IN_RUN);
     }
 
-    /** Shows the pages that another set lacks, in the order of the file. */
+    /** Visits the pages that are not in the other set, in ascending order. */
     void forEachNotIn(PageSet others, LongConsumer taker) {
         runs.forEach((run, pages) -> {
             for (int i = pages.nextSetBit(0); i >= 0; i = pages.nextSetBit(i + 1)) {

@@ -13,8 +13,9 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The pages of the data file, in a {@linkplain FileMap map} of our own. A page is compared with its checksum when it is
- * first used, so that nothing is read from a damaged one. For any thread.
+ * Reads the pages of the data file through a separate {@linkplain FileMap mapping}. Each page is verified against its
+ * checksum on first use, so no data is read from a damaged page. Any thread may read. Only the writer may call
+ * {@link #grow} and {@link #fresh}.
  */
 public final class Pages {
     public static final int SIZE = 4096;
@@ -40,7 +41,10 @@ public final class Pages {
     private final Sums sums;
     private final MemorySegment map;
     private long length;
-    /** Plain, like the next: readers see a change with the state that they read first. */
+    /**
+     * The page count. Neither this field nor {@code checked} is volatile: the writer publishes them through the store's
+     * volatile state, which readers read first.
+     */
     private long count;
 
     private long[] checked = new long[64];
@@ -52,7 +56,7 @@ public final class Pages {
         grow(2);
     }
 
-    /** After a transaction: there may be more pages now. */
+    /** Updates the page count after a transaction. */
     public void grow(long pages) {
         int words = (int) (pages / 64 + 1);
         if (words > checked.length) {
@@ -65,22 +69,22 @@ public final class Pages {
     }
 
     /**
-     * Extends the file by zeros, which take no space on the disk, so that there is room to grow. LMDB may leave pages
-     * at the end unwritten, and nothing behind the end of a file can be read.
+     * Extends the file sparsely, with headroom for growth. LMDB may leave trailing pages unwritten, and mapped memory
+     * beyond the end of a file cannot be read.
      */
     private void lengthen(long needed) {
         long step = Math.max(LEAST_STEP, Long.highestOneBit(needed) / 8);
         try (RandomAccessFile data = new RandomAccessFile(file.toFile(), "rw")) {
             long longer = Math.max(data.length(), (needed + step - 1) / step * step);
             data.setLength(longer);
-            // only now: what the file does not have must not be read
+            // Update only after the file has grown, because reading beyond its end is not allowed.
             length = longer;
         } catch (IOException e) {
             throw StorageErrors.of(file, e);
         }
     }
 
-    /** Returns where a page lies in the map. The first use of a page compares it with its checksum. */
+    /** Returns the offset of a page in the mapping. Verifies the page's checksum on first use. */
     long at(long page) {
         if (page < 2 || page >= count) {
             throw StorageErrors.corrupt(file, "a page refers to page " + page + " of " + count);
@@ -91,13 +95,13 @@ public final class Pages {
             if (sum(page) != sums.get(page)) {
                 throw StorageErrors.corrupt(file, "page " + page + " does not match its checksum");
             }
-            // a bit that is lost to another thread only makes a page be compared again
+            // This race is benign: a lost update only causes the page to be verified again.
             words[word] |= 1L << page;
         }
         return page * SIZE;
     }
 
-    /** Returns where a page lies that a transaction has just written, and takes its checksum. */
+    /** Records the checksum of a newly written page, and returns the page's offset in the mapping. */
     long fresh(long page) {
         if (page < 2 || page >= count) {
             throw StorageErrors.corrupt(file, "a page refers to page " + page + " of " + count);
@@ -107,7 +111,7 @@ public final class Pages {
         return page * SIZE;
     }
 
-    /** The checksum of a page as it is now; never 0, which stands for none. */
+    /** Computes the checksum of a page. Never returns 0, which means that no checksum is stored. */
     private int sum(long page) {
         CRC32C crc = new CRC32C();
         crc.update(map.asSlice(page * SIZE, SIZE).asByteBuffer());
@@ -135,7 +139,7 @@ public final class Pages {
         return map.asSlice(node + NODE_HEADER, keyLength(node));
     }
 
-    /** The page below a node of a branch: its low, middle and high sixteen bits. */
+    /** Returns the child page number of a branch node, which is stored as three 16-bit parts, lowest first. */
     long child(long node) {
         return (map.get(SHORT, node) & 0xffffL)
                 | (map.get(SHORT, node + 2) & 0xffffL) << 16
@@ -150,7 +154,7 @@ public final class Pages {
         return (map.get(SHORT, node + 4) & BIG_DATA) != 0;
     }
 
-    /** The first of the pages that hold a big value. */
+    /** Returns the first overflow page of a large value. */
     long bigPage(long node) {
         return map.get(LONG, node + NODE_HEADER + keyLength(node));
     }
@@ -159,12 +163,12 @@ public final class Pages {
         return (map.get(SHORT, node) & 0xffffL) | (map.get(SHORT, node + 2) & 0xffffL) << 16;
     }
 
-    /** Returns the number of pages that a big value takes. */
+    /** Returns the number of overflow pages of a large value, computed from its length. */
     long bigPages(long node) {
         return (HEADER + valueLength(node) + SIZE - 1) / SIZE;
     }
 
-    /** Returns the number of pages of a big value, as its first page says. */
+    /** Returns the number of overflow pages of a large value, as recorded in its first page. */
     long overflowPages(long at) {
         return (map.get(SHORT, at + LOWER_AT) & 0xffffL) | (map.get(SHORT, at + LOWER_AT + 2) & 0xffffL) << 16;
     }
@@ -173,12 +177,12 @@ public final class Pages {
         return map.asSlice(valueAt(node), valueLength(node));
     }
 
-    /** The value of a node in a window, which is one of these pages'. */
+    /** Returns a node's value through a window, which must come from {@link #window()}. */
     public ByteBuffer value(long node, MovingWindow window) {
         return window.at(valueAt(node), Math.toIntExact(valueLength(node)));
     }
 
-    /** Reads these pages. */
+    /** Returns a new window over the mapping. */
     public MovingWindow window() {
         return new MovingWindow(map);
     }
@@ -198,7 +202,7 @@ public final class Pages {
         return at + HEADER;
     }
 
-    /** Compares unsigned bytes, eight at a time; the shorter key comes first. */
+    /** Compares a key with a node's key lexicographically as unsigned bytes, 8 bytes at a time. */
     public int compare(byte[] key, long node) {
         int length = keyLength(node);
         long at = node + NODE_HEADER;
@@ -219,12 +223,12 @@ public final class Pages {
         return key.length - length;
     }
 
-    /** The tree that a record of the main tree describes. */
+    /** Returns the tree descriptor in a record of the main tree. */
     Meta.Db subTree(long node) {
         return Meta.Db.read(value(node).asByteBuffer().order(ByteOrder.LITTLE_ENDIAN), 0);
     }
 
-    /** The meta page of the last transaction. */
+    /** Returns the meta page of the last transaction. */
     public Meta newestMeta() {
         Meta even = meta(0);
         Meta odd = meta(1);

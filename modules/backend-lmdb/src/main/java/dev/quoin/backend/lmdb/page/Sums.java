@@ -15,9 +15,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The file PAGE-SUMS: a CRC-32C for each page of the data file, and a stamp. The stamp says for which transaction the
- * sums hold, and has the checksum of that transaction's meta page. It is written after the sums are durable, in two
- * slots by turns.
+ * The PAGE-SUMS file, which holds a CRC-32C for each page of the data file, and a stamp. The stamp records the
+ * transaction for which the checksums are valid, and the checksum of its meta page. The stamp alternates between two
+ * slots, and is written only after the checksums are durable.
  */
 public final class Sums implements AutoCloseable {
     public static final String NAME = "PAGE-SUMS";
@@ -43,7 +43,7 @@ public final class Sums implements AutoCloseable {
         this.map = map;
     }
 
-    /** Opens the sums of a store, or makes them when there are none yet. */
+    /** Opens a store's checksum file, creating it if necessary. */
     public static Sums open(Path directory) {
         Path file = directory.resolve(NAME);
         try {
@@ -73,12 +73,12 @@ public final class Sums implements AutoCloseable {
         }
     }
 
-    /** The transaction that the sums hold for, -1 when there is none. */
+    /** Returns the ID of the transaction for which the checksums are valid, or -1 if there is none. */
     public long txnId() {
         return txnId;
     }
 
-    /** The checksum of its meta page. */
+    /** Returns the checksum of the stamped transaction's meta page. */
     int metaCrc() {
         return metaCrc;
     }
@@ -94,9 +94,9 @@ public final class Sums implements AutoCloseable {
     }
 
     /**
-     * Makes room for so many pages.
+     * Grows the file to hold the checksums of the given number of pages.
      *
-     * @throws dev.quoin.api.storage.StorageException of kind FULL when the disk has none; then nothing has changed
+     * @throws dev.quoin.api.storage.StorageException of kind FULL if the disk is full; the checksums are then unchanged
      */
     public void grow(long pages) {
         long needed = ARRAY + pages * Integer.BYTES;
@@ -112,8 +112,8 @@ public final class Sums implements AutoCloseable {
     }
 
     /**
-     * Makes sure, once after the opening, that what lies behind the sums of so many pages exists on the disk: early
-     * versions only mapped it.
+     * Allocates disk blocks for the part of the file after the checksums of the given number of pages. Called once
+     * after open, because early versions mapped that part without allocating it.
      */
     public void fillBehind(long pages) {
         try {
@@ -124,8 +124,8 @@ public final class Sums implements AutoCloseable {
     }
 
     /**
-     * Writes zeros. Where a file was only mapped, the disk gives it room when a page is first written to, and a disk
-     * that is full then ends the access with a fault.
+     * Writes zeros to allocate disk blocks. Otherwise, the first write through the mapping allocates them, and causes a
+     * memory fault if the disk is full.
      */
     private void fill(long from, long to) throws IOException {
         ByteBuffer zeros = ByteBuffer.allocateDirect(ZEROS);
@@ -134,12 +134,12 @@ public final class Sums implements AutoCloseable {
         }
     }
 
-    /** The mapping before is left to the collector, because readers may be at it. */
+    /** Maps the file again. The old mapping is left to the garbage collector, because readers may still use it. */
     private void remap(long size) throws IOException {
         map = channel.map(MapMode.READ_WRITE, 0, size, Arena.ofAuto());
     }
 
-    /** Makes the sums durable, and then that they hold for a transaction. */
+    /** Syncs the checksums, and then durably records that they are valid for the given transaction. */
     public void stamp(long txnId, int metaCrc) {
         try {
             if (map.byteSize() > 0) {

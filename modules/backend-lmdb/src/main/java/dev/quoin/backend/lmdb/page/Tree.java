@@ -2,14 +2,14 @@ package dev.quoin.backend.lmdb.page;
 
 import java.util.function.LongConsumer;
 
-/** Looks up keys in one of LMDB's trees. A node is named by where it lies in the map. */
+/** Key lookups in an LMDB tree. A node is identified by its offset in the mapping. */
 public final class Tree {
-    /** No tree of 4 KiB pages is as high. */
+    /** Upper bound on the depth of a tree with 4 KiB pages. */
     static final int MAX_DEPTH = 40;
 
     private Tree() {}
 
-    /** The leaf node with a key, or -1. */
+    /** Returns the leaf node with the given key, or -1 if there is none. */
     public static long find(Pages pages, long root, byte[] key) {
         if (root == Meta.Db.NO_ROOT) {
             return -1;
@@ -27,7 +27,8 @@ public final class Tree {
     }
 
     /**
-     * The last node of a branch whose key is not greater; the first node's key counts as the smallest, whatever it is.
+     * Returns the index of the last branch node whose key is at most {@code key}. The first node's key is treated as
+     * the smallest possible key.
      */
     static int childIndex(Pages pages, long at, byte[] key) {
         int low = 1;
@@ -43,7 +44,9 @@ public final class Tree {
         return low - 1;
     }
 
-    /** The first node of a leaf whose key is not smaller; the number of nodes where there is none. */
+    /**
+     * Returns the index of the first leaf node whose key is at least {@code key}, or the node count if there is none.
+     */
     static int leafIndex(Pages pages, long at, byte[] key) {
         int low = 0;
         int high = pages.nodes(at);
@@ -59,8 +62,7 @@ public final class Tree {
     }
 
     /**
-     * Compares every page on the way to a key, and those beside them, with its checksum: the pages that a write of the
-     * key may need.
+     * Verifies the checksums of all pages that a write to the key may read: the pages on its path and their siblings.
      */
     public static void checkPath(Pages pages, long root, byte[] key) {
         if (root == Meta.Db.NO_ROOT) {

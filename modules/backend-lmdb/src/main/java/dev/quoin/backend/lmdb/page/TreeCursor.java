@@ -1,6 +1,6 @@
 package dev.quoin.backend.lmdb.page;
 
-/** Moves over the leaf nodes of one tree, with the way from the root in its hands. */
+/** A cursor over the leaf nodes of one tree. Holds the path from the root to the current leaf. */
 public final class TreeCursor {
     private final Pages pages;
     private final long root;
@@ -13,7 +13,7 @@ public final class TreeCursor {
         this.root = root;
     }
 
-    /** The node under the cursor, which stands on one. */
+    /** Returns the current node. The cursor must be positioned. */
     public long node() {
         return pages.node(at[leaf], index[leaf]);
     }
@@ -26,7 +26,7 @@ public final class TreeCursor {
         return start() && descend(true);
     }
 
-    /** Moves to the first node that is not smaller than a key. */
+    /** Moves to the first node whose key is greater than or equal to {@code key}. */
     public boolean seek(byte[] key) {
         if (!start()) {
             return false;
@@ -39,7 +39,7 @@ public final class TreeCursor {
         return index[leaf] < pages.nodes(at[leaf]) || next();
     }
 
-    /** Moves to the last node that is smaller than a key. */
+    /** Moves to the last node whose key is less than {@code key}. */
     public boolean seekBefore(byte[] key) {
         if (!start()) {
             return false;
@@ -94,7 +94,7 @@ public final class TreeCursor {
         return true;
     }
 
-    /** Goes down to a leaf from the page at the end of the way, along one edge or the other. */
+    /** Descends from the last page on the path to its leftmost or rightmost leaf node. */
     private boolean descend(boolean toLast) {
         while (true) {
             index[leaf] = toLast ? pages.nodes(at[leaf]) - 1 : 0;

@@ -1,9 +1,9 @@
 package dev.quoin.backend.lmdb.page;
 
 /**
- * Takes the checksums of the pages that a transaction wrote. LMDB never writes to a page of the tree before: what is in
- * the new tree and not in the old one is new. Both trees are descended side by side, by the height above the leaves,
- * and only where they differ.
+ * Computes the checksums of the pages that a transaction wrote. LMDB never modifies a page of the previous tree, so the
+ * written pages are those that are in the new tree but not in the old one. Both trees are descended together, aligned
+ * by height above the leaves, and shared subtrees are skipped.
  */
 public final class TreeDiff {
     private final Pages pages;
@@ -14,11 +14,11 @@ public final class TreeDiff {
         this.pages = pages;
     }
 
-    /** Goes through all trees of two states of the file. */
+    /** Updates the checksums for all trees that differ between two states of the file. */
     public static void sum(Pages pages, Meta before, Meta after) {
         new TreeDiff(pages).tree(before.free(), after.free());
         new TreeDiff(pages).tree(before.main(), after.main());
-        // the sums of the main tree are right by now, so that its records can be read
+        // The main tree's checksums are now up to date, so its records can be read.
         Tree.forEach(pages, after.main().root(), node -> {
             if (pages.isSubTree(node)) {
                 byte[] name = pages.key(node).toArray(java.lang.foreign.ValueLayout.JAVA_BYTE);
@@ -73,7 +73,7 @@ public final class TreeDiff {
         return level;
     }
 
-    /** The pages below a branch, and the first pages of the big values of a leaf. */
+    /** Collects the children of a branch page, or the first overflow pages of a leaf's large values. */
     private void refs(long at, PageSet below) {
         boolean branch = pages.isBranch(at);
         for (int i = 0; i < pages.nodes(at); i++) {

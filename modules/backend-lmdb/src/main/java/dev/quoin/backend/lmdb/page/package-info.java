@@ -1,6 +1,6 @@
 /**
- * A reader of LMDB's pages that checks each page against its checksum. This half depends on the format of the file, and
- * not on the library.
+ * A reader for LMDB pages that verifies each page's checksum. This package depends on the file format, but not on the
+ * library.
  */
 @NullMarked
 package dev.quoin.backend.lmdb.page;

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Pages of files beyond 8 TiB have numbers beyond those of an int. */
+/** Tests page numbers that overflow an int, which occur in files larger than 8 TiB. */
 class PageSetTest {
     private static final long FAR = (32L << 40) / Pages.SIZE - 1;
 
     @Test
-    void holdsPagesOfTheLargestFile() {
+    void holdsPageNumbersOfLargestFile() {
         PageSet pages = new PageSet();
         List.of(FAR, 3L, 1L << 31, 70_000L).forEach(pages::add);
         PageSet others = new PageSet();
