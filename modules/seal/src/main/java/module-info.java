@@ -1,4 +1,4 @@
-/** Encryption at rest: the operator's keys, the keys that they protect, and encrypted files. */
+/** Encryption at rest: master keys, data keys and encrypted files. */
 module dev.quoin.seal {
     requires static org.jspecify;
     requires transitive dev.quoin.api;

@@ -11,10 +11,10 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * AES-256 in Galois/counter mode under one key. A nonce must never come twice: each instance draws eight random bytes,
- * and counts behind them. So it does not matter what an earlier process wrote, and whether that has survived.
+ * AES-256-GCM with one key. A nonce must never repeat, so each instance builds its nonces from 8 random bytes followed
+ * by a counter. Uniqueness therefore does not depend on any state persisted by an earlier process.
  *
- * <p>What is sealed is the nonce (12 bytes), the encrypted bytes, and a tag (16). Safe for use by any thread.
+ * <p>The output is the nonce (12 bytes), the ciphertext and the tag (16 bytes). Thread-safe.
  */
 final class AesGcm {
     private static final String CIPHER = "AES/GCM/NoPadding";
@@ -22,14 +22,14 @@ final class AesGcm {
     private static final int RANDOM_BYTES = 8;
     private static final int TAG_BYTES = 16;
 
-    /** How much longer a piece becomes. */
+    /** Number of bytes that encryption adds to the plaintext. */
     static final int ADDED_BYTES = NONCE_BYTES + TAG_BYTES;
 
-    /** Seeded by the operating system; what is drawn from it is rare. */
+    /** Seeded by the operating system and rarely used. */
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final SecretKeySpec key;
-    /** Making a cipher costs more than using one. */
+    /** Pool of ciphers, because creating one costs more than using it. */
     private final ConcurrentLinkedQueue<Cipher> idle = new ConcurrentLinkedQueue<>();
 
     private byte[] drawn = new byte[0];
@@ -57,7 +57,11 @@ final class AesGcm {
         return nonce;
     }
 
-    /** @param context is not part of what is sealed, and has to be the same on opening */
+    /**
+     * Encrypts the plaintext.
+     *
+     * @param context associated data, which is authenticated but not stored; decryption needs the same bytes
+     */
     byte[] seal(byte[] context, byte[] plain) {
         byte[] sealed = Arrays.copyOf(nonce(), NONCE_BYTES + plain.length + TAG_BYTES);
         Cipher cipher = take();
@@ -72,7 +76,7 @@ final class AesGcm {
         }
     }
 
-    /** Returns null when the bytes are not what was sealed under this key in this context. */
+    /** Decrypts the bytes. Returns null if they fail authentication with this key and context. */
     byte @Nullable [] open(byte[] context, byte[] sealed) {
         if (sealed.length < NONCE_BYTES + TAG_BYTES) {
             return null;

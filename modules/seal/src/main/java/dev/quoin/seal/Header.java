@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * What stands in clear beside sealed pieces: whose they are, and their key, encrypted by the operator's.
- * docs/formats.md has every byte.
+ * The plaintext header of encrypted data. It holds the owner and the data key, which is wrapped (encrypted) with a
+ * master key. See docs/formats.md for the layout.
  *
- * @param keyId the name of the operator's key
- * @param owner whose file it is
- * @param wrapped the file's key
+ * @param keyId the ID of the master key
+ * @param owner the owner of the file
+ * @param wrapped the file's wrapped data key
  */
 record Header(String keyId, String owner, byte[] wrapped) {
     private static final int MAGIC = 0x51534541; // "QSEA"
@@ -30,14 +30,18 @@ record Header(String keyId, String owner, byte[] wrapped) {
         return bytes.putInt(checksum(bytes)).array();
     }
 
-    /** The checksum of the bytes before the position. */
+    /** Returns the checksum of the bytes before the buffer's position. */
     private static int checksum(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), 0, bytes.position());
         return (int) crc.getValue();
     }
 
-    /** @throws IOException naming the file, when the bytes are damaged or of another version */
+    /**
+     * Decodes a header.
+     *
+     * @throws IOException if the header is damaged or has a newer version; the message names the file
+     */
     static Header decode(Path file, byte[] header) throws IOException {
         try {
             ByteBuffer bytes = ByteBuffer.wrap(header);

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** Makes and opens seals by the operator's keys. */
+/** Creates data keys, and wraps and unwraps them with the master keys. */
 public final class KeySealing implements Sealing {
     private static final int KEY_BYTES = 32;
 
@@ -21,12 +21,12 @@ public final class KeySealing implements Sealing {
         this.on = on;
     }
 
-    /** Seals what is new. */
+    /** Returns an instance that encrypts new data. */
     public static KeySealing on(MasterKeys keys) {
         return new KeySealing(keys, true);
     }
 
-    /** Opens what is sealed, and leaves what is new in clear: so encryption is switched off. */
+    /** Returns an instance that decrypts existing data but leaves new data in plaintext, to disable encryption. */
     public static KeySealing off(MasterKeys keys) {
         return new KeySealing(keys, false);
     }
@@ -71,7 +71,7 @@ public final class KeySealing implements Sealing {
         return new Header(master.id(), owner, wrapped).encode();
     }
 
-    /** The key of one file. */
+    /** The data key of one file. */
     private record KeySeal(byte[] header, boolean isCurrent, AesGcm cipher) implements Seal {
         KeySeal(byte[] header, boolean isCurrent, byte[] key) {
             this(header, isCurrent, new AesGcm(new SecretKeySpec(key, "AES")));

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the operator's keys from a file, or from what a command prints. */
+/** Reads the master keys from a file or from the output of a command. */
 public final class KeySource {
-    /** Beyond that it is no file of keys. */
+    /** Larger input cannot be a key file. */
     private static final int MAX_BYTES = 64 << 10;
 
     private static final long PATIENCE_SECONDS = 60;
@@ -21,9 +21,9 @@ public final class KeySource {
     private KeySource() {}
 
     /**
-     * Reads a file of keys.
+     * Reads a key file.
      *
-     * @throws ConfigException naming the file, when it cannot be read or holds something else
+     * @throws ConfigException if the file is unreadable or invalid; the message names the file
      */
     public static MasterKeys file(Path file) {
         try {
@@ -39,11 +39,11 @@ public final class KeySource {
     }
 
     /**
-     * Runs a command by {@code /bin/sh} and reads the keys that it prints, in the form of a file of keys.
+     * Runs a command with {@code /bin/sh} and parses its output as a key file.
      *
-     * <p>Blocks: until the command has ended, at most a minute.
+     * <p>Blocks until the command exits, with a timeout of 60 seconds.
      *
-     * @throws ConfigException when it fails, saying what it said
+     * @throws ConfigException if the command fails; the message includes the first line of its standard error
      */
     public static MasterKeys command(String command) {
         String name = "--encryption-key-command";
@@ -69,7 +69,7 @@ public final class KeySource {
         }
     }
 
-    /** A child of the command may keep the stream open; nobody waits for that one. */
+    /** Reads a stream asynchronously. Times out, because a child of the command may keep the stream open. */
     private static CompletableFuture<String> read(InputStream stream) {
         return CompletableFuture.supplyAsync(() -> {
                     try (stream) {

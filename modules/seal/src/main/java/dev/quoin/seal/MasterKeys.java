@@ -10,10 +10,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator's keys. The first one protects what is written from now on; the others only open what was written
- * before.
+ * The master keys that the operator supplies. The first key protects new data. The others only decrypt existing data.
  *
- * <p>Immutable, and safe for use by any thread.
+ * <p>Immutable and thread-safe.
  */
 public final class MasterKeys {
     private static final int KEY_BYTES = 32;
@@ -21,7 +20,7 @@ public final class MasterKeys {
 
     private final List<MasterKey> keys;
 
-    /** A key and its name, which stands in clear in what it protects. */
+    /** A master key and its ID. The ID is stored in plaintext in the headers that the key protects. */
     record MasterKey(String id, SecretKeySpec key) {}
 
     private MasterKeys(List<MasterKey> keys) {
@@ -29,11 +28,11 @@ public final class MasterKeys {
     }
 
     /**
-     * Reads keys: one a line, its id, a space, and its 32 bytes in base64. Empty lines and lines that begin with
-     * {@code #} say nothing.
+     * Parses one key per line: the ID, a space, and 32 bytes in base64. Empty lines and lines that start with {@code #}
+     * are ignored.
      *
-     * @param source where the text comes from, for messages
-     * @throws ConfigException naming the source and the line; it never shows a key
+     * @param source the origin of the text, for error messages
+     * @throws ConfigException if the text is invalid; the message names the source and line, and never includes a key
      */
     public static MasterKeys parse(String source, String text) {
         List<MasterKey> keys = new ArrayList<>();
@@ -72,7 +71,7 @@ public final class MasterKeys {
         return new MasterKey(words[0], new SecretKeySpec(bytes, "AES"));
     }
 
-    /** The one that protects what is new. */
+    /** Returns the key that protects new data. */
     MasterKey current() {
         return keys.getFirst();
     }
@@ -87,7 +86,7 @@ public final class MasterKeys {
         return null;
     }
 
-    /** Their ids, for messages. */
+    /** Returns the key IDs, for error messages. */
     String ids() {
         return keys.stream().map(MasterKey::id).collect(Collectors.joining(", "));
     }

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * An encrypted file, read as if it were in clear, from any position. Its content lies in blocks, each with a seal of
- * its own, of which the last one says that it is the last. docs/formats.md has every byte. For one thread at a time.
+ * Provides random read access to the plaintext of an encrypted file. The content is split into separately encrypted
+ * blocks, and the final block is marked as such. See docs/formats.md for the layout. Not thread-safe.
  */
 public final class SealedFile implements DiskFile {
     static final long MAGIC = 0x51554f494e454e43L; // "QUOINENC"
@@ -17,7 +17,7 @@ public final class SealedFile implements DiskFile {
     static final int BLOCK_BYTES = 64 << 10;
     static final String OWNER = "a file";
 
-    /** Added to the number of the last block, so that a file without its end is noticed. */
+    /** Added to the number of the final block, so that truncation is detected. */
     static final long LAST = 1L << 62;
 
     private static final int SEALED_BYTES = BLOCK_BYTES + AesGcm.ADDED_BYTES;
@@ -48,18 +48,18 @@ public final class SealedFile implements DiskFile {
         block(last);
     }
 
-    /** Returns true when a file is one of these. */
+    /** Returns true if the file starts with the magic number of an encrypted file. */
     public static boolean isSealed(DiskFile file) throws IOException {
         ByteBuffer magic = ByteBuffer.allocate(Long.BYTES);
         return file.read(magic, 0) == Long.BYTES && magic.getLong(0) == MAGIC;
     }
 
     /**
-     * Opens a file.
+     * Opens an encrypted file.
      *
-     * @param path for messages
-     * @param file its bytes; closed with what is returned
-     * @throws IOException naming the file, when it has another key or is cut short
+     * @param path the file name, for error messages
+     * @param file the encrypted bytes; closed when the returned file is closed
+     * @throws IOException if the file needs a different key or is truncated; the message names the file
      */
     public static SealedFile open(Path path, DiskFile file, MasterKeys keys) throws IOException {
         ByteBuffer head = read(path, file, 0, HEAD_BYTES);
@@ -116,7 +116,7 @@ public final class SealedFile implements DiskFile {
         return done;
     }
 
-    /** The size of the content. */
+    /** Returns the plaintext size. */
     @Override
     public long size() {
         return last * BLOCK_BYTES + lastBytes;

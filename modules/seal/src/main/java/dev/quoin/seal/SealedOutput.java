@@ -8,7 +8,7 @@ import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Writes an encrypted file from front to end; {@link SealedFile} reads it. For one thread. */
+/** Writes an encrypted file sequentially, in the format that {@link SealedFile} reads. Not thread-safe. */
 public final class SealedOutput {
     private final WritableByteChannel target;
     private final Seal seal;
@@ -21,11 +21,11 @@ public final class SealedOutput {
     }
 
     /**
-     * Begins a file.
+     * Starts an encrypted file by writing its header.
      *
-     * @param target gets the bytes; it stays the caller's to sync and close
-     * @param keyFile the file with the operator's keys, of which the first one counts
-     * @throws IOException when the target refuses, or naming the file of keys when that cannot be used
+     * @param target the destination, which the caller must sync and close
+     * @param keyFile the master key file, whose first key is used
+     * @throws IOException if the write fails, or if the key file is unusable, in which case the message names it
      */
     public static SealedOutput begin(WritableByteChannel target, Path keyFile) throws IOException {
         try {
@@ -44,7 +44,7 @@ public final class SealedOutput {
         }
     }
 
-    /** Takes all that remains in a buffer. */
+    /** Writes all remaining bytes of the buffer. */
     public void write(ByteBuffer content) throws IOException {
         while (content.hasRemaining()) {
             if (!block.hasRemaining()) {
@@ -56,7 +56,7 @@ public final class SealedOutput {
         }
     }
 
-    /** Writes the last block. Without it the file counts as cut short. */
+    /** Writes the final block. Without it, readers reject the file as truncated. */
     public void finish() throws IOException {
         end(number + SealedFile.LAST);
     }

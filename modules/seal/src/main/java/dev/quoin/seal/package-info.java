@@ -1,6 +1,7 @@
 /**
- * Encryption at rest. The operator has one or several master keys. Each file or store has a random key of its own,
- * which stands in its header, encrypted by the newest master key. So a new master key needs new headers only.
+ * Encryption at rest, using envelope encryption. The operator supplies one or more master keys. Each file or store has
+ * its own random data key, which is stored in its header, encrypted with the newest master key. Rotating the master key
+ * therefore requires rewriting only the headers.
  */
 @NullMarked
 package dev.quoin.seal;

@@ -20,7 +20,7 @@ class KeySealingTest {
     }
 
     @Test
-    void aPieceOpensAtItsPlaceAndNowhereElse() throws IOException {
+    void decryptsOnlyIntactDataAtOriginalPosition() throws IOException {
         Seal seal = keys(A).create("me");
         byte[] plain = {1, 2, 3};
         byte[] sealed = seal.seal(7, plain);
@@ -35,7 +35,7 @@ class KeySealingTest {
     }
 
     @Test
-    void aNonceNeverComesTwice() throws IOException {
+    void neverRepeatsNonce() throws IOException {
         Seal seal = keys(A).create("me");
         Set<String> nonces = new HashSet<>();
         for (int opening = 0; opening < 100; opening++) {
@@ -49,7 +49,7 @@ class KeySealingTest {
     }
 
     @Test
-    void aHeaderFollowsTheNewestKey() throws IOException {
+    void rewrapsHeaderWithNewestMasterKey() throws IOException {
         Seal old = keys(A).create("me");
         assertThat(old.isCurrent()).isTrue();
         Seal rotated = keys(B, A).open(FILE, old.header(), "me");
@@ -60,7 +60,7 @@ class KeySealingTest {
     }
 
     @Test
-    void whatDoesNotOpenIsNamedWithItsCure() {
+    void openFailureNamesFileAndRemedy() {
         Seal seal = keys(A).create("cluster 1 member 2");
         assertThatThrownBy(() -> keys(B).open(FILE, seal.header(), "cluster 1 member 2"))
                 .hasMessage("/data/file is encrypted by the key a, and only b was given:"

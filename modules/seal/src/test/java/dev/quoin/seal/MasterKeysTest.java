@@ -19,7 +19,7 @@ class MasterKeysTest {
     private Path directory;
 
     @Test
-    void theFirstKeyOfAFileIsTheCurrentOne() throws IOException {
+    void firstKeyInFileIsCurrent() throws IOException {
         Path file = Files.writeString(directory.resolve("keys"), "# newest first\n\n2026 " + KEY + "\n2025 " + KEY);
         assertThat(KeySource.file(file).current().id()).isEqualTo("2026");
         assertThat(KeySource.file(file).ids()).isEqualTo("2026, 2025");
@@ -33,7 +33,7 @@ class MasterKeysTest {
             a QUJD           | line 2: key a has 3 bytes, expected 32
             first KEY        | line 2: there is a key first already
             """)
-    void aWrongLineIsNamedAndNoKeyShown(String line, String expected) {
+    void reportsInvalidLineWithoutRevealingKey(String line, String expected) {
         assertThatThrownBy(() -> MasterKeys.parse("F", "first " + KEY + "\n" + line.replace("KEY", KEY)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("F, " + expected)
@@ -41,7 +41,7 @@ class MasterKeysTest {
     }
 
     @Test
-    void aFileWithoutKeysIsNamed() throws IOException {
+    void reportsEmptyOrMissingKeyFile() throws IOException {
         Path empty = Files.createFile(directory.resolve("empty"));
         assertThatThrownBy(() -> KeySource.file(empty)).hasMessageContaining(empty + " has no encryption key");
         Path missing = directory.resolve("missing");
@@ -49,7 +49,7 @@ class MasterKeysTest {
     }
 
     @Test
-    void aCommandPrintsKeysOrSaysWhyNot() {
+    void readsKeysFromCommandOrReportsItsError() {
         assertThat(KeySource.command("echo k1 " + KEY).current().id()).isEqualTo("k1");
         assertThatThrownBy(() -> KeySource.command("echo sealed vault >&2; exit 7"))
                 .isInstanceOf(ConfigException.class)

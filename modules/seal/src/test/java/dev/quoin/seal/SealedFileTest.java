@@ -32,7 +32,7 @@ class SealedFileTest {
         keys = Files.writeString(directory.resolve("keys"), "a " + "A".repeat(43) + "=");
     }
 
-    /** A file in memory. */
+    /** An in-memory file. */
     private record Content(byte[] bytes) implements DiskFile {
         @Override
         public int read(ByteBuffer target, long position) {
@@ -63,7 +63,7 @@ class SealedFileTest {
 
         @Override
         public void close() {
-            // Nothing is open.
+            // Nothing to close.
         }
     }
 
@@ -90,7 +90,7 @@ class SealedFileTest {
     }
 
     @Test
-    void whatWasWrittenIsReadFromAnyPosition() throws IOException {
+    void readsPlaintextFromAnyPosition() throws IOException {
         for (int size : new int[] {0, 1, 65_535, 65_536, 65_537, 131_072, 500_000}) {
             byte[] plain = new byte[size];
             random.nextBytes(plain);
@@ -110,7 +110,7 @@ class SealedFileTest {
     }
 
     @Test
-    void damageIsNamedByItsBlock() throws IOException {
+    void reportsDamageWithBlockNumber() throws IOException {
         byte[] sealed = seal(new byte[300_000]);
         int begin = sealed.length - 4 * BLOCK - (300_000 - 4 * SealedFile.BLOCK_BYTES + AesGcm.ADDED_BYTES);
         byte[] flipped = sealed.clone();
