@@ -1,4 +1,4 @@
-/** Certificates for listeners and members. A plugin: it provides, and exports nothing. */
+/** TLS certificates for listeners and peer connections. This plugin provides a service and exports no packages. */
 module dev.quoin.auth.tls {
     requires static org.jspecify;
     requires dev.quoin.api;

@@ -21,12 +21,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Authentication by certificates, with etcd's flags. */
+/** Provides certificate authentication, configured with etcd's flags. */
 public final class TlsAuthProvider implements AuthProvider {
     private static final Logger LOG = LoggerFactory.getLogger(TlsAuthProvider.class);
     private static final Duration LEAST_INTERVAL = Duration.ofMillis(10);
 
-    /** For the service loader. */
     public TlsAuthProvider() {}
 
     @Override
@@ -71,7 +70,7 @@ public final class TlsAuthProvider implements AuthProvider {
         return side.own().isGiven() ? new MaterialSource(name, side, rules, context.host()) : null;
     }
 
-    /** The side with a certificate made for it, where that is asked for. */
+    /** Returns the side's configuration with a self-signed certificate if auto TLS applies. */
     private static Side made(Side side, String flag, List<URI> urls, ConfigValues config, AuthContext context)
             throws BadFileException {
         if (!side.auto()) {

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What files say now, and who a certificate stands for. */
+/** Supplies the current TLS material and maps client certificates to users. */
 final class TlsAuthenticator implements Authenticator {
 
     private final @Nullable MaterialSource clients;
@@ -55,10 +55,7 @@ final class TlsAuthenticator implements Authenticator {
         return source == null ? Optional.empty() : Optional.of(source.current());
     }
 
-    /**
-     * As etcd has it: users are known by their certificates only where certificates of clients are required by name of
-     * that flag.
-     */
+    /** Identifies a user by certificate. As in etcd, this happens only if {@code --client-cert-auth} is set. */
     @Override
     public Identity identify(Credentials credentials) {
         if (!namesUsers
@@ -70,7 +67,10 @@ final class TlsAuthenticator implements Authenticator {
         return name.isEmpty() ? Identity.anonymous() : new Identity(name, Identity.CERTIFICATE);
     }
 
-    /** Clients may come from anywhere; etcd compares addresses for other members, and for those who read metrics. */
+    /**
+     * Checks the remote address against the certificate. As in etcd, this applies to peer and metrics connections, but
+     * not to clients.
+     */
     @Override
     public CompletionStage<Optional<String>> admit(Listener listener, List<X509Certificate> chain, InetAddress remote) {
         boolean checked = switch (listener) {

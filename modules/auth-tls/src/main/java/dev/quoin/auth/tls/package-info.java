@@ -1,4 +1,4 @@
-/** Authentication by certificates: the provider, and who is who. */
+/** Certificate authentication: the provider and the mapping from certificates to users. */
 @NullMarked
 package dev.quoin.auth.tls;
 

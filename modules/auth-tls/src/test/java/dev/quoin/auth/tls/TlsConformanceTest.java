@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The provider against the kit, with certificates required on both sides. */
+/** Runs the conformance tests with certificates required from both clients and peers. */
 final class TlsConformanceTest extends AuthProviderConformance {
     private final Authority authority = Authority.named("ca");
     private final IssuedCertificate server =

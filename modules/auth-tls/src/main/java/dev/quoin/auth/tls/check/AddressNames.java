@@ -19,16 +19,16 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.InitialDirContext;
 
 /**
- * All names of an address: those of the hosts file, and every one that the name servers have for it. Java's own lookup
- * tells one of them. Of the DNS only texts are read: nothing that could be turned into objects.
+ * Reverse lookup of all names of an address, from the hosts file and from DNS. Java's own lookup returns only one name.
+ * Only string attributes are read through JNDI, so no objects are deserialized.
  *
  * @param hosts the hosts file
- * @param nameServers a URL as the JDK's DNS client takes it; empty for the system's
+ * @param nameServers a provider URL for the JDK's DNS client, or empty for the system's name servers
  */
 @SuppressWarnings("BanJNDI")
 record AddressNames(Path hosts, String nameServers) {
     private static final String TYPE = "PTR";
-    /** The first try takes so many milliseconds at most, the second twice as many. */
+    /** Timeout of the first attempt, in milliseconds. It doubles for the second attempt. */
     private static final String TIMEOUT = "1000";
 
     private static final String RETRIES = "2";
@@ -37,7 +37,7 @@ record AddressNames(Path hosts, String nameServers) {
         return new AddressNames(Path.of(System.getProperty("jdk.net.hosts.file", "/etc/hosts")), "");
     }
 
-    /** Whether one of the names fits; each is in lower case, without a dot at its end. Blocks. */
+    /** Returns true if any name of the address matches. Names are in lower case, without a trailing dot. Blocks. */
     boolean anyMatch(InetAddress address, Predicate<String> fits) {
         return inHosts(address).anyMatch(fits)
                 || fits.test(plain(address.getCanonicalHostName()))
@@ -94,7 +94,7 @@ record AddressNames(Path hosts, String nameServers) {
         return texts.build().toList();
     }
 
-    /** The name under which the DNS keeps the names of an address: its digits, the last one first. */
+    /** Returns the reverse DNS name of an address, in the in-addr.arpa or ip6.arpa zone. */
     static String reversed(InetAddress address) {
         StringBuilder name = new StringBuilder();
         byte[] bytes = address.getAddress();

@@ -7,13 +7,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts every server and no client: how members dial each other with certificates that each made for itself. What
- * they say is then hidden from who only listens, and not from who stands between them; etcd does the same.
+ * Trusts every server and no client. Members use it to connect to each other with self-signed certificates. As in etcd,
+ * this protects against eavesdropping, but not against a man-in-the-middle attack.
  */
 public final class AnyServer extends X509ExtendedTrustManager {
     private static final X509Certificate[] NOBODY = {};
 
-    /** Without state. */
     public AnyServer() {}
 
     @Override

@@ -16,22 +16,26 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts what authorities vouch for, when all certificates in between may be used for it. The JDK asks that of the
- * last one only.
+ * Accepts a chain that leads to a trusted CA only if every certificate in it permits the required extended key usage.
+ * The JDK checks this only for the leaf certificate.
  */
 public final class Authorities extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager lenient;
     private final @Nullable X509ExtendedTrustManager forClients;
     private final @Nullable X509ExtendedTrustManager forServers;
 
-    /** @param lenient the same authorities as the JDK judges by them; tells why others are refused */
+    /**
+     * Creates a strict trust manager.
+     *
+     * @param lenient the JDK's trust manager for the same CAs, which supplies the reason for other rejections
+     */
     public Authorities(X509ExtendedTrustManager lenient) {
         this.lenient = lenient;
         forClients = strict(Purpose.CLIENT);
         forServers = strict(Purpose.SERVER);
     }
 
-    /** Null where none of the authorities may vouch for the purpose. */
+    /** Returns a trust manager for the purpose, or null if no CA permits that purpose. */
     private @Nullable X509ExtendedTrustManager strict(Purpose purpose) {
         Set<TrustAnchor> anchors = Arrays.stream(lenient.getAcceptedIssuers())
                 .filter(purpose::isAllowedBy)
@@ -52,7 +56,7 @@ public final class Authorities extends X509ExtendedTrustManager {
         }
     }
 
-    /** How a judge is asked. */
+    /** A check to run on a trust manager. */
     @FunctionalInterface
     private interface Question {
         void ask(X509ExtendedTrustManager judge) throws CertificateException;
@@ -66,7 +70,7 @@ public final class Authorities extends X509ExtendedTrustManager {
                 question.ask(strict);
                 return;
             } catch (CertificateException e) {
-                // The lenient one says why, unless it is the purpose.
+                // The lenient check below reports the reason, unless the reason is the key usage.
             }
         }
         question.ask(lenient);

@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a certificate must be, beside being vouched for. Immutable.
+ * Restrictions on a certificate in addition to chain validation. Immutable.
  *
- * @param commonNames one of them must be its own; empty for any
- * @param hostNames it must be for one of them; empty for any
- * @param revoked serial numbers that neither it nor one of its issuers may have
+ * @param commonNames the allowed common names, or empty to allow any
+ * @param hostNames the hosts of which the certificate must cover at least one, or empty to allow any
+ * @param revoked the serial numbers that must not occur anywhere in the chain
  */
 public record CertificateRules(List<String> commonNames, List<String> hostNames, Set<BigInteger> revoked) {
-    /** Copies. */
     public CertificateRules {
         commonNames = List.copyOf(commonNames);
         hostNames = List.copyOf(hostNames);
@@ -22,9 +21,9 @@ public record CertificateRules(List<String> commonNames, List<String> hostNames,
     }
 
     /**
-     * Checks a chain that is vouched for.
+     * Checks a chain that has passed validation.
      *
-     * @throws CertificateException in one line that says what is wrong, with etcd's words in it
+     * @throws CertificateException if a rule is violated; the one-line message includes etcd's error text
      */
     void check(X509Certificate[] chain) throws CertificateException {
         if (!commonNames.isEmpty()) {

@@ -6,15 +6,11 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/**
- * Checks the certificates of clients and of other members (peers): accepts those that authorities vouch for and rules
- * allow.
- */
+/** Verifies client and peer certificates, first against the trusted CAs and then against the certificate rules. */
 public final class CheckedTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager authorities;
     private final CertificateRules rules;
 
-    /** Authorities, and rules that come after them. */
     public CheckedTrust(X509ExtendedTrustManager authorities, CertificateRules rules) {
         this.authorities = authorities;
         this.rules = rules;
@@ -59,7 +55,7 @@ public final class CheckedTrust extends X509ExtendedTrustManager {
         rules.check(chain);
     }
 
-    /** Whether somebody vouches for a chain. */
+    /** A chain validation, which throws if the chain is not trusted. */
     @FunctionalInterface
     private interface Verdict {
         void speak() throws CertificateException;

@@ -7,18 +7,17 @@ import javax.naming.ldap.Rdn;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The common name in a certificate's subject, by which etcd knows users. */
+/** Extracts the common name from a certificate's subject, which etcd uses as the user name. */
 public final class CommonName {
     private static final Logger LOG = LoggerFactory.getLogger(CommonName.class);
 
     private CommonName() {}
 
-    /** The common name; empty where there is none. Of several, as in Go, the last in the order of the certificate. */
+    /** Returns the common name, or an empty string if there is none. If there are several, the last wins, as in Go. */
     public static String of(X509Certificate certificate) {
         String subject = certificate.getSubjectX500Principal().getName();
         try {
-            // The text has the order of the certificate reversed, and a list of its parts has that of the certificate
-            // again.
+            // The subject string reverses the certificate's order, and getRdns() restores it.
             for (Rdn part : new LdapName(subject).getRdns().reversed()) {
                 if (part.getType().equalsIgnoreCase("CN") && part.getValue() instanceof String text) {
                     return text;

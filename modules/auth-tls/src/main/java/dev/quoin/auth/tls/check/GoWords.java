@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says why the JDK refuses a certificate in the words that Go has for it, which operators of etcd know. */
+/** Translates the JDK's certificate errors to Go's error messages, which etcd operators know. */
 final class GoWords {
     private static final int MAX_DEPTH = 10;
     private static final Pattern OTHER_HOST = Pattern.compile(

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The hosts that a certificate is for: the addresses and DNS names among its subject alternative names, and, as in Go,
- * nothing else.
+ * The hosts that a certificate is valid for. As in Go, only the IP addresses and DNS names among its subject
+ * alternative names count.
  *
- * @param addresses the addresses
- * @param names the DNS names, in lower case; one may begin with {@code *.}
+ * @param addresses the IP addresses
+ * @param names the DNS names, in lower case, which may start with {@code *.}
  */
 record HostNames(List<InetAddress> addresses, List<String> names) {
     private static final int DNS = 2;
@@ -48,9 +48,9 @@ record HostNames(List<InetAddress> addresses, List<String> names) {
     }
 
     /**
-     * Returns true when the certificate names a host.
+     * Returns true if the certificate is valid for the host.
      *
-     * @param host a name, or an address, also in brackets
+     * @param host a DNS name or an IP address, optionally in brackets
      */
     boolean cover(String host) {
         String bare = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
@@ -62,7 +62,7 @@ record HostNames(List<InetAddress> addresses, List<String> names) {
         }
     }
 
-    /** A star stands for one whole label, the first. */
+    /** Matches a name against a pattern. A wildcard matches exactly the first label. */
     private static boolean matches(String pattern, String name) {
         if (!pattern.startsWith("*.")) {
             return withoutDot(pattern).equals(name);

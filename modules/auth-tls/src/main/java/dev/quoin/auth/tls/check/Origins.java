@@ -12,19 +12,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Compares where a connection comes from with the hosts that its certificate is for, as etcd does: an address must be
- * named, or a DNS name must lead to it or be one of its own. Names are looked up on a thread for that. Safe for use by
- * any thread.
+ * Checks the remote address of a connection against the hosts in its certificate, as etcd does. The certificate must
+ * contain the address, a DNS name that resolves to it, or a name from its reverse lookup. Lookups run on a dedicated
+ * thread. Thread-safe.
  */
 public final class Origins implements AutoCloseable {
-    /** Members are few; whoever comes when so many wait is told to come again. */
+    /**
+     * Limit on queued lookups, which is ample for a cluster's members. Further connections are rejected and must retry.
+     */
     private static final int MAX_WAITING = 256;
 
     private final Agent lookups;
 
     private final AddressNames addresses;
 
-    /** Starts the thread. */
+    /** Starts the lookup thread. */
     public Origins(Host host) {
         this(host, AddressNames.ofSystem());
     }
@@ -34,7 +36,7 @@ public final class Origins implements AutoCloseable {
         lookups = host.startAgent("tls-lookup", MAX_WAITING, () -> {});
     }
 
-    /** Why a connection is refused; empty where it is not. */
+    /** Completes with the reason for rejecting the connection, or with an empty value if it is accepted. */
     public CompletionStage<Optional<String>> check(X509Certificate certificate, InetAddress remote) {
         HostNames hosts = HostNames.of(certificate);
         if (hosts.isEmpty() || hosts.addresses().contains(remote)) {

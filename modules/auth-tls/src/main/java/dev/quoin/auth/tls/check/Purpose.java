@@ -11,9 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a certificate is shown for. Every certificate on the way to an authority must allow it, the authority's own too,
- * as Go has it: so an authority that may only vouch for servers vouches for no client. One that names no use allows
- * all.
+ * Checks the extended key usage for client or server authentication. As in Go, every certificate in the chain must
+ * permit the usage, including the CA's, so a CA that is restricted to servers cannot certify clients. A certificate
+ * without the extension permits every usage.
  */
 final class Purpose extends PKIXCertPathChecker {
     static final Purpose CLIENT = new Purpose("1.3.6.1.5.5.7.3.2");
@@ -37,7 +37,7 @@ final class Purpose extends PKIXCertPathChecker {
 
     @Override
     public void init(boolean forward) {
-        // Each certificate is looked at by itself.
+        // Stateless: each certificate is checked independently.
     }
 
     @Override

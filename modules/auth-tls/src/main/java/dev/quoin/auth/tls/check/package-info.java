@@ -1,4 +1,4 @@
-/** Which certificates are accepted, and from where. */
+/** Validation of certificates and of the addresses from which they are presented. */
 @NullMarked
 package dev.quoin.auth.tls.check;
 

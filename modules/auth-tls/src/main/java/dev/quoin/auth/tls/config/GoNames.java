@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Versions and cipher suites by the names that Go has for them. */
+/** Parses Go's names for TLS versions and cipher suites. */
 public final class GoNames {
-    /** Those that Go configures for TLS 1.2. They are IANA's names, which the JDK has too. */
+    /** The suites that are configurable for TLS 1.2 in Go. Both Go and the JDK use the IANA names. */
     private static final Set<String> SUITES = Set.of(
             "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA",
             "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA",
@@ -35,20 +35,22 @@ public final class GoNames {
             "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256",
             "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA256");
 
-    /** Go knows them, and speaks them whenever it speaks TLS 1.3, chosen or not. */
+    /**
+     * The TLS 1.3 suites. Go accepts their names, but always enables them with TLS 1.3, regardless of configuration.
+     */
     private static final Set<String> ALWAYS =
             Set.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
-    /** Two names from before the standard, which etcd goes on to accept. */
+    /** Two pre-standard names that etcd still accepts. */
     private static final Set<String> SHORT =
             Set.of("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305", "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305");
 
     private GoNames() {}
 
     /**
-     * Reads what is configured.
+     * Parses the configured TLS versions and cipher suites.
      *
-     * @throws ConfigException with etcd's text
+     * @throws ConfigException with etcd's error text if they are invalid
      */
     public static TlsRules rules(ConfigValues values) {
         String least = values.text("tls-min-version");
@@ -64,7 +66,7 @@ public final class GoNames {
         }
         List<String> suites = suites(named);
         if (suites.isEmpty() && !named.isEmpty()) {
-            // Only suites of TLS 1.3 are named, so there is none left to speak TLS 1.2 with.
+            // Only TLS 1.3 suites are listed, so TLS 1.2 cannot be negotiated.
             if (to == TlsVersion.TLS_1_2) {
                 throw new ConfigException("none of the cipher suites in --cipher-suites is one of TLS1.2");
             }

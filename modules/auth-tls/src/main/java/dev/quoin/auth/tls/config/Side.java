@@ -6,17 +6,17 @@ import dev.quoin.api.config.ConfigValues;
 import java.util.List;
 
 /**
- * What is configured for one of the two sides of a member.
+ * The TLS configuration of either the client side or the peer side of a member.
  *
- * @param own shown to those who connect
- * @param dialling shown to those who are dialled; empty for {@code own}
- * @param trusted a file of authorities; its path is empty for the system's
- * @param revoked a file of revoked certificates; its path is empty for none
- * @param certAuth whether certificates are required of those who connect
- * @param commonNames one of them must be the certificate's; empty for any
- * @param hostNames the certificate must be for one of them; empty for any
- * @param checkOrigin whether those who connect must come from an address that their certificate names
- * @param auto whether a certificate is made where none is given
+ * @param own the certificate for incoming connections
+ * @param dialling the certificate for outgoing connections, or empty to use {@code own}
+ * @param trusted the CA file; an empty path selects the system's CAs
+ * @param revoked the certificate revocation list; an empty path means none
+ * @param certAuth true if incoming connections must present a certificate
+ * @param commonNames the allowed common names, or empty to allow any
+ * @param hostNames the hosts of which a certificate must cover at least one, or empty to allow any
+ * @param checkOrigin true if incoming connections must come from an address that their certificate covers
+ * @param auto true to generate a self-signed certificate if none is configured
  */
 public record Side(
         Pair own,
@@ -28,9 +28,9 @@ public record Side(
         List<String> hostNames,
         boolean checkOrigin,
         boolean auto) {
-    /** A path, and the flag that gave it. */
+    /** A file path and the flag that set it. */
     public record NamedFile(String flag, String path) {
-        /** Whether there is one. */
+        /** Returns true if the path is set. */
         public boolean isGiven() {
             return !path.isEmpty();
         }
@@ -40,20 +40,20 @@ public record Side(
         }
     }
 
-    /** A certificate and its key. */
+    /** A certificate file and its private key file. */
     public record Pair(NamedFile certificate, NamedFile key) {
-        /** Whether either is given. */
+        /** Returns true if either file is set. */
         public boolean isGiven() {
             return certificate.isGiven() || key.isGiven();
         }
     }
 
-    /** The side of clients. */
+    /** Reads the client-side configuration. */
     public static Side clients(ConfigValues values) {
         return of(values, "", "client-cert-auth", "client-", true);
     }
 
-    /** The side of other members. */
+    /** Reads the peer-side configuration. */
     public static Side peers(ConfigValues values) {
         return of(values, "peer-", "peer-client-cert-auth", "peer-", !values.flag("peer-skip-client-san-verification"));
     }
@@ -76,9 +76,9 @@ public record Side(
     }
 
     /**
-     * Refuses what contradicts itself.
+     * Checks that the settings are consistent.
      *
-     * @throws ConfigException with etcd's text
+     * @throws ConfigException with etcd's error text if they are not
      */
     public void check() {
         if (own.certificate().isGiven() != own.key().isGiven()) {
@@ -99,13 +99,14 @@ public record Side(
         }
     }
 
-    /** As with etcd, naming authorities is enough to require certificates. */
+    /** Returns the client certificate requirement. As in etcd, a CA file alone makes certificates mandatory. */
     public ClientCertificates wanted() {
         return certAuth || trusted.isGiven() ? ClientCertificates.REQUIRED : ClientCertificates.NONE;
     }
 
     /**
-     * The same with a certificate that was made: its owner asks nobody for theirs, and whom it dials need not be known.
+     * Returns a configuration for a self-signed certificate, which neither requests client certificates nor verifies
+     * servers.
      */
     public Side withMade(NamedFile certificate, NamedFile key) {
         Pair made = new Pair(certificate, key);
@@ -113,7 +114,7 @@ public record Side(
         return new Side(made, made, none, none, false, List.of(), List.of(), false, true);
     }
 
-    /** The same, as if no certificate were to be made. */
+    /** Returns a copy with auto TLS disabled. */
     public Side withoutAuto() {
         return new Side(own, dialling, trusted, revoked, certAuth, commonNames, hostNames, checkOrigin, false);
     }

@@ -3,11 +3,11 @@ package dev.quoin.auth.tls.config;
 import dev.quoin.api.config.ConfigSpec;
 import dev.quoin.api.config.ConfigType;
 
-/** The configuration keys: etcd's flags by etcd's names and defaults, and how often files are looked at. */
+/** The configuration keys: etcd's TLS flags with their names and defaults, and the file reload interval. */
 public final class TlsKeys {
     private TlsKeys() {}
 
-    /** All of them, in the order of help. */
+    /** Returns all keys, in the order of the help text. */
     public static ConfigSpec spec() {
         ConfigSpec.Builder spec = ConfigSpec.builder();
         clients(spec);

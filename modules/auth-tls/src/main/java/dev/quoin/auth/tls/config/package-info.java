@@ -1,4 +1,4 @@
-/** What the flags say, checked. */
+/** Parsing and validation of the TLS flags. */
 @NullMarked
 package dev.quoin.auth.tls.config;
 

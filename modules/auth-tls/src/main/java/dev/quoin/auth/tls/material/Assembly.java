@@ -24,14 +24,18 @@ import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Material that was made of files, and what it is made of.
+ * TLS material together with the file contents from which it was built.
  *
- * @param authorities all that the file names, whether or not their time has come or is over
- * @param valid those of them that were trusted when the material was made; a chain is not asked for the times of the
- *     authority at its end, so the others are left out
+ * @param authorities all CAs in the CA file, including those outside their validity period
+ * @param valid the CAs that were valid when the material was built; only these are trusted, because chain validation
+ *     does not check the validity period of a trust anchor
  */
 record Assembly(TlsMaterial material, FileSet files, List<X509Certificate> authorities, List<X509Certificate> valid) {
-    /** @throws BadFileException naming the file that does not fit */
+    /**
+     * Builds TLS material from the file contents.
+     *
+     * @throws BadFileException if a file is invalid
+     */
     static Assembly of(Side side, TlsRules rules, FileSet files, Instant now, long version) throws BadFileException {
         CertifiedKey own = pair(side.own(), files);
         CertifiedKey dialling = side.dialling().isGiven() ? pair(side.dialling(), files) : own;
@@ -49,7 +53,7 @@ record Assembly(TlsMaterial material, FileSet files, List<X509Certificate> autho
                 new TlsMaterial(own, dialling, side.wanted(), trust, trust, rules, version), files, authorities, valid);
     }
 
-    /** When the first of the own certificates and of the trusted authorities expires. */
+    /** Returns the earliest expiry time among the member's own certificates and the trusted CAs. */
     Instant notAfter() {
         return Stream.of(material.own().chain(), material.dialling().chain(), valid)
                 .flatMap(List::stream)
@@ -67,7 +71,7 @@ record Assembly(TlsMaterial material, FileSet files, List<X509Certificate> autho
                 && !now.isAfter(certificate.getNotAfter().toInstant());
     }
 
-    /** Go's words, without the time of the day, so that the same fault reads the same whenever it is seen. */
+    /** Returns Go's expiry message without the current time, so that the same error always has the same text. */
     static String outOfTime(X509Certificate certificate) {
         return "x509: certificate has expired or is not yet valid: it is valid from "
                 + certificate.getNotBefore().toInstant() + " to "

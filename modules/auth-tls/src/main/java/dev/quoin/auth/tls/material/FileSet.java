@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What the files of one side held when they were read. They are compared by content: the time of a change says little
- * about a file behind symbolic links that are swapped.
+ * A snapshot of the contents of one side's TLS files. Snapshots are compared by content, because modification times are
+ * unreliable when symbolic links are swapped.
  */
 final class FileSet {
     private final Map<String, byte[]> contents = new HashMap<>();
 
     private FileSet() {}
 
-    /** Reads all files that are configured. */
+    /** Reads all configured files. */
     static FileSet read(Side side) throws BadFileException {
         FileSet files = new FileSet();
         files.add(side.own().certificate());

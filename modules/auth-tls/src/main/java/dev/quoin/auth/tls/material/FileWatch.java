@@ -5,16 +5,16 @@ import dev.quoin.api.host.Host;
 import java.time.Duration;
 import java.util.List;
 
-/** Looks at the files of all sides again and again, on a thread of its own, because reading them may block. */
+/** Polls the TLS files of all sides. Uses a dedicated thread, because reading files may block. */
 public final class FileWatch implements AutoCloseable {
-    /** Two looks that find the same, so far apart, tell that whoever writes the files has done. */
+    /** A change counts as complete if two polls this far apart find the same contents. */
     private static final long SETTLE_NANOS = Duration.ofMillis(100).toNanos();
 
     private final List<MaterialSource> sources;
     private final long intervalNanos;
     private final Agent agent;
 
-    /** Starts the thread. */
+    /** Starts the polling thread. */
     public FileWatch(Host host, List<MaterialSource> sources, Duration interval) {
         this.sources = List.copyOf(sources);
         intervalNanos = interval.toNanos();

@@ -16,11 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The material of one side, and how it comes to be replaced. {@link #current} may be called by any thread;
- * {@link #look} by one at a time.
+ * Holds and reloads the TLS material of one side. Any thread may call {@link #current}. Calls to {@link #look} must not
+ * overlap.
  *
- * <p>Files are not replaced in one step. So what is new is taken only once two looks in a row found the same, and only
- * when it is whole and fits; until then the old material stays in force.
+ * <p>The files are not replaced atomically. New material is therefore loaded only if two consecutive polls find the
+ * same contents and those contents are complete and consistent. Until then, the old material stays in use.
  */
 public final class MaterialSource {
     private static final Logger LOG = LoggerFactory.getLogger(MaterialSource.class);
@@ -35,10 +35,10 @@ public final class MaterialSource {
     private @Nullable FileSet seen;
 
     /**
-     * Reads the files.
+     * Loads the initial material.
      *
-     * @param name of the side, for log lines
-     * @throws BadFileException naming the file that cannot be used
+     * @param name the name of the side, for log messages
+     * @throws BadFileException if a file is unusable
      */
     public MaterialSource(String name, Side side, TlsRules rules, Host host) throws BadFileException {
         this.name = name;
@@ -62,12 +62,12 @@ public final class MaterialSource {
         reloads = meters.counter("quoin_tls_reloads_total", "How often changed TLS files were taken.", listener);
     }
 
-    /** What listeners use now. */
+    /** Returns the material that listeners currently use. */
     public TlsMaterial current() {
         return current.material();
     }
 
-    /** Reads the files again, and says whether it is worth to look again soon because something changes. */
+    /** Polls the files. Returns true if they are changing and should be polled again soon. */
     public boolean look() {
         try {
             return compare(FileSet.read(side));
@@ -94,8 +94,8 @@ public final class MaterialSource {
     }
 
     /**
-     * Whether the same authorities are valid as when the material was made. When the last one's time is over, it stays,
-     * and its clients find out.
+     * Returns true if the set of valid CAs is unchanged since the material was built. Also returns true if no CA is
+     * valid any more: the last one stays in use, and its clients will see the expiry.
      */
     private boolean timesStand() {
         List<X509Certificate> valid = Assembly.validAt(current.authorities(), now());
@@ -121,7 +121,7 @@ public final class MaterialSource {
                 .log("loaded new TLS certificates; open connections keep the former ones");
     }
 
-    /** Says once what is wrong, however often it is seen. */
+    /** Logs an error, unless it is the same as the previous one. */
     private void report(String what) {
         if (!what.equals(fault)) {
             fault = what;

@@ -1,4 +1,4 @@
-/** What listeners use now, read again when files change. */
+/** The current TLS material, which is reloaded when its files change. */
 @NullMarked
 package dev.quoin.auth.tls.material;
 

@@ -8,16 +8,16 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads certificates. */
+/** Parses PEM certificates. */
 public final class Certificates {
     private static final String LABEL = "CERTIFICATE";
 
     private Certificates() {}
 
     /**
-     * The certificates of a file, in order.
+     * Returns the certificates in a file, in order.
      *
-     * @throws BadFileException where there is none, or one that cannot be understood
+     * @throws BadFileException if the file has no certificate or a malformed one
      */
     public static List<X509Certificate> read(NamedFile file, byte[] bytes) throws BadFileException {
         List<X509Certificate> certificates = new ArrayList<>();

@@ -9,17 +9,17 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Reads whole small files, with the words of Go for why that fails. */
+/** Reads small files into memory, and reports failures with Go's error messages. */
 public final class FileBytes {
-    /** The largest bundles of authorities have some hundred kilobytes. */
+    /** The largest CA bundles have a few hundred kilobytes. */
     private static final int MAX_BYTES = 16 << 20;
 
     private FileBytes() {}
 
     /**
-     * Reads a file, through symbolic links.
+     * Reads a file, following symbolic links.
      *
-     * @throws BadFileException where that is not possible
+     * @throws BadFileException if the file cannot be read
      */
     public static byte[] read(NamedFile file) throws BadFileException {
         try (InputStream in = Files.newInputStream(Path.of(file.path()))) {

@@ -12,7 +12,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.security.spec.ECParameterSpec;
 import java.util.List;
 
-/** The kinds of keys that clients written in Go can talk to. */
+/** The key types that Go clients support. */
 public final class KeyKinds {
     private static final int LEAST_RSA_BITS = 1024;
     private static final List<String> CURVES = List.of("secp256r1", "secp384r1", "secp521r1");
@@ -20,9 +20,9 @@ public final class KeyKinds {
     private KeyKinds() {}
 
     /**
-     * Refuses a certificate with which nobody could be served.
+     * Rejects a certificate whose key type Go clients do not support.
      *
-     * @throws BadFileException that names the file and what its key is
+     * @throws BadFileException if the type is unsupported; the message names the file and the type
      */
     public static void requireServable(NamedFile file, X509Certificate certificate) throws BadFileException {
         PublicKey key = certificate.getPublicKey();

@@ -7,26 +7,26 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The blocks of a PEM file; what stands between them is skipped, as comments are. */
+/** Parses the blocks of a PEM file. Text between blocks is ignored. */
 final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\s*\\n(.*?)-----END \\1-----", Pattern.DOTALL);
 
-    /** Lines before the base64 that say how an old encrypted key is to be decrypted, and an empty line. */
+    /** Matches the encryption headers of a legacy encrypted key, and the empty line before the base64 data. */
     private static final Pattern HEADERS = Pattern.compile("^(?:[A-Za-z0-9-]+:[^\\n]*\\n)+\\s*");
 
     private Pem() {}
 
     /**
-     * One block.
+     * A PEM block.
      *
-     * @param label what stands behind {@code BEGIN}
-     * @param encrypted whether headers say so
-     * @param bytes its content
+     * @param label the text after {@code BEGIN}
+     * @param encrypted true if the headers mark the block as encrypted
+     * @param bytes the decoded content
      */
     record Block(String label, boolean encrypted, byte[] bytes) {}
 
-    /** The blocks in order. One whose base64 is broken is skipped, as Go does. */
+    /** Returns the blocks in order. As in Go, a block with invalid base64 is skipped. */
     static List<Block> blocks(byte[] file) {
         List<Block> blocks = new ArrayList<>();
         Matcher matcher = BLOCK.matcher(new String(file, StandardCharsets.ISO_8859_1));

@@ -19,7 +19,7 @@ import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
-/** Reads private keys: PKCS #8, and the older forms of RSA and of elliptic curves. */
+/** Parses private keys in PKCS #8, PKCS #1 (RSA) and SEC 1 (EC) format. */
 public final class PrivateKeys {
     private static final String LABEL = "PRIVATE KEY";
     private static final byte[] PROBE = {'q', 'u', 'o', 'i', 'n'};
@@ -27,9 +27,9 @@ public final class PrivateKeys {
     private PrivateKeys() {}
 
     /**
-     * The private key of a certificate.
+     * Parses the private key that belongs to a certificate's public key.
      *
-     * @throws BadFileException where the file has none, or one that belongs to something else
+     * @throws BadFileException if the file has no usable private key, or if the key does not match
      */
     public static PrivateKey read(NamedFile file, byte[] bytes, PublicKey owner) throws BadFileException {
         Pem.Block block = block(file, bytes);
@@ -79,7 +79,7 @@ public final class PrivateKeys {
                         RSAPrivateKey.getInstance(block.bytes()));
             case "EC PRIVATE KEY" -> {
                 ECPrivateKey key = ECPrivateKey.getInstance(block.bytes());
-                // Some leave out the curve, which the certificate names too.
+                // Some keys omit the curve. In that case, take it from the certificate.
                 yield new PrivateKeyInfo(
                         key.getParametersObject() == null
                                 ? SubjectPublicKeyInfo.getInstance(owner.getEncoded())

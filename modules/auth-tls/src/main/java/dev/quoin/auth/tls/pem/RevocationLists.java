@@ -12,16 +12,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Reads lists of revoked certificates: DER as etcd does, and PEM with any number of lists. */
+/** Parses certificate revocation lists (CRLs): DER, as in etcd, or PEM with any number of lists. */
 public final class RevocationLists {
     private static final String LABEL = "X509 CRL";
 
     private RevocationLists() {}
 
     /**
-     * The serial numbers that are revoked. As with etcd, neither the issuer nor the age of a list is looked at.
+     * Returns the revoked serial numbers. As in etcd, neither the issuer nor the age of a list is checked.
      *
-     * @throws BadFileException where the file is no such list
+     * @throws BadFileException if the file is not a CRL
      */
     public static Set<BigInteger> read(NamedFile file, byte[] bytes) throws BadFileException {
         List<Pem.Block> blocks = Pem.blocks(bytes);

@@ -1,4 +1,4 @@
-/** Certificates, keys and revocation lists as files hold them. */
+/** Parsers for certificate, private key and revocation list files. */
 @NullMarked
 package dev.quoin.auth.tls.pem;
 

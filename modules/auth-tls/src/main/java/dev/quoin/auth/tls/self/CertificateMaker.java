@@ -32,13 +32,13 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
 
 /**
- * Makes a key on the curve P-256 and a certificate that vouches for itself. etcd takes P-521, which BoringSSL neither
- * offers nor accepts and which costs ten times the processor time; for who connects the curve makes no difference.
+ * Generates a P-256 key and a self-signed certificate. etcd uses P-521, which BoringSSL neither offers nor accepts, and
+ * which takes 10 times the CPU time. The choice of curve makes no difference to clients.
  */
 final class CertificateMaker {
     private static final Duration YEAR = Duration.ofDays(365);
 
-    /** For clocks of others that run behind. */
+    /** Backdates the certificate to tolerate clock skew. */
     private static final Duration EARLIER = Duration.ofMinutes(5);
 
     private static final int SERIAL_BITS = 127;
@@ -100,7 +100,7 @@ final class CertificateMaker {
     private static GeneralName[] hosts(List<URI> urls) {
         Set<String> hosts = new LinkedHashSet<>();
         for (URI url : urls) {
-            // A Unix domain socket has a path where others have a host.
+            // The URL of a Unix domain socket has a path instead of a host.
             if (url.getHost() != null && url.getPort() >= 0) {
                 hosts.add(url.getHost().replaceAll("[\\[\\]]", ""));
             }

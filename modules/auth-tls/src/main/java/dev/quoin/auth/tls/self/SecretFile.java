@@ -14,7 +14,7 @@ import java.util.Set;
 final class SecretFile {
     private SecretFile() {}
 
-    /** Writes a file whole or not at all, in place of one that may exist. */
+    /** Creates or replaces a file atomically. */
     static void write(Path file, String text) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(fresh);

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate that a member makes for itself and keeps: {@code cert.pem} and {@code key.pem}, where etcd has them.
- * One that has expired is made anew at the next start.
+ * Manages a member's self-signed certificate, which is stored in {@code cert.pem} and {@code key.pem} at the same
+ * location as in etcd. An expired certificate is regenerated at the next start.
  */
 public final class SelfSigned {
     private static final Logger LOG = LoggerFactory.getLogger(SelfSigned.class);
@@ -25,9 +25,9 @@ public final class SelfSigned {
     private final Path folder;
 
     /**
-     * A certificate in a folder.
+     * Creates a manager for the certificate in the given directory.
      *
-     * @param flag the flag that asks for it
+     * @param flag the flag that enabled auto TLS, for error messages
      */
     public SelfSigned(String flag, Path folder) {
         this.flag = flag;
@@ -35,11 +35,11 @@ public final class SelfSigned {
     }
 
     /**
-     * Makes the certificate unless it is there, and says where.
+     * Generates the certificate if it is missing or expired, and returns a configuration that uses it.
      *
-     * @param urls the hosts that it is for
-     * @param years how long it is valid
-     * @throws BadFileException where the files cannot be written
+     * @param urls the URLs whose hosts the certificate covers
+     * @param years the validity period
+     * @throws BadFileException if the files cannot be written
      */
     public Side of(Side side, List<URI> urls, long years, Instant now) throws BadFileException {
         NamedFile certificate =
@@ -78,7 +78,7 @@ public final class SelfSigned {
                 .log("automatically generate certificates");
         try {
             Files.createDirectories(folder);
-            // The key first: whoever finds a certificate finds its key too.
+            // Write the key first, so that a certificate never exists without its key.
             SecretFile.write(Path.of(key.path()), maker.key());
             SecretFile.write(Path.of(certificate.path()), maker.certificate());
         } catch (IOException e) {

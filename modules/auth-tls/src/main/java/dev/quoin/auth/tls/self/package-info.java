@@ -1,4 +1,4 @@
-/** Certificates that a member makes for itself. */
+/** Self-signed certificates for auto TLS. */
 @NullMarked
 package dev.quoin.auth.tls.self;
 

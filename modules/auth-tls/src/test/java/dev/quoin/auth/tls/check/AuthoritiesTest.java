@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What authorities may vouch for, along the whole chain. */
+/** Tests that the extended key usage is enforced along the whole chain. */
 final class AuthoritiesTest {
     private final Authority top = Authority.named("top");
 
@@ -22,7 +22,7 @@ final class AuthoritiesTest {
     }
 
     @Test
-    void anAuthorityForServersVouchesForNoClient() {
+    void serverOnlyCaCannotCertifyClients() {
         IssuedCertificate shown = top.certificate("between")
                 .forServers()
                 .issueAuthority()
@@ -38,7 +38,7 @@ final class AuthoritiesTest {
     }
 
     @Test
-    void anAuthorityForClientsVouchesForNoServer() {
+    void clientOnlyCaCannotCertifyServers() {
         IssuedCertificate shown = top.certificate("between")
                 .forClients()
                 .issueAuthority()
@@ -50,9 +50,9 @@ final class AuthoritiesTest {
                 .hasMessageContaining("x509: certificate specifies an incompatible key usage");
     }
 
-    /** As Go has it, though the trusted certificate was put into the file by hand. */
+    /** As in Go, the restriction applies even to a certificate that is explicitly listed in the CA file. */
     @Test
-    void theTrustedCertificateItselfIsNoException() {
+    void enforcesKeyUsageOfTrustAnchor() {
         Authority between = top.certificate("between").forServers().issueAuthority();
         X509Certificate[] shown = {between.certificate("alice").issue().certificate()};
         assertThatThrownBy(() -> in(between.certificate()).checkClientTrusted(shown, "EC"))
@@ -62,7 +62,7 @@ final class AuthoritiesTest {
     }
 
     @Test
-    void otherFaultsKeepTheirWords() {
+    void otherFailuresKeepTheirMessages() {
         X509Certificate[] stranger =
                 Authority.named("other").certificate("alice").issue().chain();
         assertThatThrownBy(() -> in(top.certificate()).checkClientTrusted(stranger, "EC"))

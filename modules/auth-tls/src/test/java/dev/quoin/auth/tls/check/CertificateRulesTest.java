@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Names, hosts and serial numbers. */
+/** Tests the restrictions on common names, hosts and serial numbers. */
 final class CertificateRulesTest {
     private final Authority authority = Authority.named("ca");
 
@@ -19,7 +19,7 @@ final class CertificateRulesTest {
     }
 
     @Test
-    void commonNames() {
+    void acceptsOnlyAllowedCommonNames() {
         CertificateRules rules = new CertificateRules(List.of("m1", "m2"), List.of(), Set.of());
         assertThatCode(() -> rules.check(new X509Certificate[] {certificate("m2")}))
                 .doesNotThrowAnyException();
@@ -30,7 +30,7 @@ final class CertificateRulesTest {
     }
 
     @Test
-    void hostsAsGoMatchesThem() {
+    void matchesHostsLikeGo() {
         X509Certificate shown = certificate("a.example", "127.0.0.1", "::1", "Host.example", "*.wild.example");
         HostNames hosts = HostNames.of(shown);
         assertThat(List.of("127.0.0.1", "[::1]", "0:0:0:0:0:0:0:1", "host.EXAMPLE.", "x.wild.example"))
@@ -44,7 +44,7 @@ final class CertificateRulesTest {
     }
 
     @Test
-    void revokedAnywhereInTheChain() {
+    void rejectsRevokedCertificateAnywhereInChain() {
         X509Certificate good = certificate("good");
         CertificateRules rules = new CertificateRules(
                 List.of(), List.of(), Set.of(authority.certificate().getSerialNumber()));

@@ -10,13 +10,13 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.util.List;
 
-/** Answers every question over UDP on the loopback with the same names of an address. */
+/** A UDP name server on the loopback interface that responds to every query with the same PTR records. */
 final class NameServer implements AutoCloseable {
     private static final int HEADER = 12;
     private static final int RESPONSE = 0x8180;
     private static final int PTR = 12;
     private static final int IN = 1;
-    /** Where the question's name stands, as a pointer to it. */
+    /** DNS compression pointer to the name in the question section. */
     private static final int NAME_POINTER = 0xC00C;
 
     private final DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
@@ -28,12 +28,12 @@ final class NameServer implements AutoCloseable {
         Thread.ofPlatform().name("name server").daemon().start(this::serve);
     }
 
-    /** The URL by which the JDK's client is told of it. */
+    /** Returns the provider URL for the JDK's DNS client. */
     String url() {
         return "dns://127.0.0.1:" + socket.getLocalPort();
     }
 
-    /** The latest question. */
+    /** Returns the name in the latest query. */
     String asked() {
         return asked;
     }
@@ -47,7 +47,7 @@ final class NameServer implements AutoCloseable {
                 byte[] answer = answer(question);
                 socket.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
             } catch (IOException e) {
-                // Closed.
+                // The socket was closed.
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where connections come from, held against what certificates are for. */
+/** Tests the check of remote addresses against the hosts in a certificate. */
 final class OriginsTest {
     @TempDir
     private Path folder;
@@ -35,28 +35,28 @@ final class OriginsTest {
     }
 
     @Test
-    void aCertificateForNoHostMayComeFromAnywhere() {
+    void acceptsCertificateWithoutHostsFromAnyAddress() {
         assertThat(asked()).isEmpty();
     }
 
     @Test
-    void anAddressOrANameThatLeadsToItIsEnough() {
+    void acceptsMatchingAddressOrNameThatResolvesToIt() {
         assertThat(asked("192.0.2.1", "127.0.0.1")).isEmpty();
         assertThat(asked("192.0.2.1", "localhost")).isEmpty();
         assertThat(asked("nobody.invalid", "localhost")).isEmpty();
     }
 
     @Test
-    void otherHostsAreRefusedInGosWords() {
+    void rejectsOtherHostsWithGoErrorMessages() {
         assertThat(asked("192.0.2.1", "::1"))
                 .contains("x509: certificate is valid for 192.0.2.1, 0:0:0:0:0:0:0:1, not 127.0.0.1");
         assertThat(asked("nobody.invalid", "*.else.invalid"))
                 .contains("tls: \"127.0.0.1\" does not match any of DNSNames [\"nobody.invalid\" \"*.else.invalid\"]");
     }
 
-    /** A pod that two services select has two names, in changing order. */
+    /** A pod that two services select has two names, which DNS returns in varying order. */
     @Test
-    void anyNameThatTheNameServersHaveForTheAddressIsEnough() throws Exception {
+    void acceptsAnyReverseDnsName() throws Exception {
         try (NameServer names = new NameServer("one.other.test", "m1.Cluster.test", "three.test")) {
             Origins asking = new Origins(host, new AddressNames(folder.resolve("none"), names.url()));
             assertThat(asked(asking, "*.cluster.test")).isEmpty();
@@ -70,7 +70,7 @@ final class OriginsTest {
     }
 
     @Test
-    void anyNameInTheHostsFileIsEnough() throws Exception {
+    void acceptsAnyNameFromHostsFile() throws Exception {
         Path hosts = Files.writeString(
                 folder.resolve("hosts"), "::1 six.test\n127.0.0.1 other.test m1.cluster.test # m2.else.test\n");
         Origins asking = new Origins(host, new AddressNames(hosts, "dns://127.0.0.1:1"));
@@ -79,7 +79,7 @@ final class OriginsTest {
     }
 
     @Test
-    void tooManyLookupsAreRefusedAndNotQueued() {
+    void rejectsLookupsIfQueueIsFull() {
         var certificate = authority.certificate("m").hosts("localhost").issue().certificate();
         CompletableFuture<Optional<String>> last = new CompletableFuture<>();
         for (int i = 0; i < 1_000; i++) {

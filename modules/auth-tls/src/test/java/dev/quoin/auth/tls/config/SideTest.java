@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class SideTest {
     @Test
-    void whoDialsMayHaveACertificateOfItsOwn() {
+    void supportsSeparateCertificateForOutgoingConnections() {
         Side clients =
                 Side.clients(TlsKeys.spec().read(Map.of("client-cert-file", "c.pem", "client-key-file", "c.key")));
         assertThat(clients.dialling().certificate().path()).isEqualTo("c.pem");
@@ -21,7 +21,7 @@ class SideTest {
     }
 
     @Test
-    void whereMembersConnectFromIsComparedWithTheirCertificatesUnlessSwitchedOff() {
+    void verifiesPeerAddressUnlessDisabled() {
         assertThat(Side.peers(TlsKeys.spec().read(Map.of())).checkOrigin()).isTrue();
         assertThat(Side.peers(TlsKeys.spec().read(Map.of("peer-skip-client-san-verification", "true")))
                         .checkOrigin())

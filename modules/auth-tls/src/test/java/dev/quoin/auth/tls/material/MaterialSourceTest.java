@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Files that change in the ways in which operators and Kubernetes change them. */
+/** Tests reloading of files that are changed the way operators and Kubernetes change them. */
 final class MaterialSourceTest {
     @TempDir
     private Path folder;
@@ -72,7 +72,7 @@ final class MaterialSourceTest {
     }
 
     @Test
-    void aSecretOfKubernetesIsSwappedByALink() throws IOException {
+    void reloadsKubernetesSecretAfterSymlinkSwap() throws IOException {
         IssuedCertificate first = authority.certificate("a").issue();
         IssuedCertificate second = authority.certificate("b").issue();
         write(folder.resolve("..v1"), first, authority.pem());
@@ -90,7 +90,7 @@ final class MaterialSourceTest {
     }
 
     @Test
-    void aFaultIsSaidOnceAndItsEndToo() throws IOException {
+    void logsReloadFailureAndRecoveryOnce() throws IOException {
         IssuedCertificate first = authority.certificate("a").issue();
         write(folder, first, authority.pem());
         open(folder);
@@ -107,7 +107,7 @@ final class MaterialSourceTest {
     }
 
     @Test
-    void anAuthorityWhoseTimeIsOverIsNoLongerTrustedWithoutAnyFileChanging() throws Exception {
+    void reevaluatesCaValidityWithoutFileChange() throws Exception {
         Authority later = Authority.named("later");
         write(
                 folder,

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The forms that keys come in. */
+/** Tests the supported private key formats. */
 final class PrivateKeysTest {
     private static final NamedFile FILE = new NamedFile("--key-file", "a.key");
 
@@ -45,21 +45,21 @@ final class PrivateKeysTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RSA", "secp256r1", "secp521r1", "Ed25519"})
-    void pkcs8(String algorithm) throws Exception {
+    void readsPkcs8Key(String algorithm) throws Exception {
         KeyPair pair = pair(algorithm);
         assertThat(PrivateKeys.read(FILE, pem("PRIVATE KEY", pair.getPrivate().getEncoded()), pair.getPublic()))
                 .isEqualTo(pair.getPrivate());
     }
 
     @Test
-    void rsaOfOld() throws Exception {
+    void readsPkcs1RsaKey() throws Exception {
         KeyPair pair = pair("RSA");
         assertThat(PrivateKeys.read(FILE, pem("RSA PRIVATE KEY", inner(pair)), pair.getPublic()))
                 .isEqualTo(pair.getPrivate());
     }
 
     @Test
-    void curvesOfOldWithAndWithoutTheNameOfTheCurve() throws Exception {
+    void readsSec1KeyWithAndWithoutCurveName() throws Exception {
         KeyPair pair = pair("secp384r1");
         ECPrivateKey bare = ECPrivateKey.getInstance(inner(pair));
         ECPrivateKey named = new ECPrivateKey(384, bare.getKey(), null, new ASN1ObjectIdentifier("1.3.132.0.34"));
@@ -71,7 +71,7 @@ final class PrivateKeysTest {
     }
 
     @Test
-    void whatDoesNotFitIsSaid() throws Exception {
+    void reportsMismatchedOrUnreadableKey() throws Exception {
         KeyPair curve = pair("secp256r1");
         KeyPair rsa = pair("RSA");
         byte[] file = pem("PRIVATE KEY", curve.getPrivate().getEncoded());

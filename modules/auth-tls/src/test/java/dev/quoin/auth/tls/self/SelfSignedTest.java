@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Certificates that a member makes for itself. */
+/** Tests the self-signed certificates of auto TLS. */
 final class SelfSignedTest {
     @TempDir
     private Path data;
@@ -41,7 +41,7 @@ final class SelfSignedTest {
     }
 
     @Test
-    void itIsForTheHostsOfTheListenUrlsAndAsksNobodyForTheirs() throws Exception {
+    void coversListenHostsAndRequestsNoClientCertificate() throws Exception {
         TlsMaterial peer = open(Listener.PEER, Map.of("peer-auto-tls", "true", "self-signed-cert-validity", "3"));
         X509Certificate made = peer.own().chain().getFirst();
         assertThat(made.getSubjectAlternativeNames())
@@ -58,7 +58,7 @@ final class SelfSignedTest {
     }
 
     @Test
-    void itLiesWhereEtcdHasItAndOnlyItsOwnerReadsIt() throws IOException {
+    void usesEtcdPathsAndOwnerOnlyPermissions() throws IOException {
         open(Listener.CLIENT, Map.of("auto-tls", "true"));
         Path key = data.resolve("fixtures/client/key.pem");
         assertThat(data.resolve("fixtures/client/cert.pem")).isRegularFile();
@@ -68,7 +68,7 @@ final class SelfSignedTest {
     }
 
     @Test
-    void itStaysUntilItsTimeIsOver() {
+    void reusesCertificateUntilItExpires() {
         Map<String, String> auto = Map.of("auto-tls", "true");
         X509Certificate first = open(Listener.CLIENT, auto).own().chain().getFirst();
         assertThat(open(Listener.CLIENT, auto).own().chain()).containsExactly(first);
