@@ -1,4 +1,4 @@
-/** Users by the tokens of an OpenID issuer. A plugin: it provides, and exports nothing. */
+/** Authentication with OpenID Connect tokens. This plugin provides a service and exports no packages. */
 module dev.quoin.auth.oidc {
     requires static org.jspecify;
     requires com.nimbusds.jose.jwt;

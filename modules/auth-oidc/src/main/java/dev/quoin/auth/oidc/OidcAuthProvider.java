@@ -14,11 +14,10 @@ import dev.quoin.auth.oidc.token.TokenRules;
 import dev.quoin.auth.oidc.token.TokenVerifier;
 import java.time.Duration;
 
-/** Authentication by the tokens of an OpenID issuer. Listeners stay as another provider, or none, has them. */
+/** Provides authentication with OpenID Connect tokens. It does not affect the TLS configuration of listeners. */
 public final class OidcAuthProvider implements AuthProvider {
     private static final Duration LEAST_INTERVAL = Duration.ofSeconds(1);
 
-    /** For the service loader. */
     public OidcAuthProvider() {}
 
     @Override

@@ -8,7 +8,7 @@ import dev.quoin.auth.oidc.keys.PublicKeys;
 import dev.quoin.auth.oidc.token.TokenVerifier;
 import java.util.Optional;
 
-/** Knows users by their tokens, where clients come in. */
+/** Identifies users by their tokens on all listeners except the peer listener. */
 final class OidcAuthenticator implements Authenticator {
     private final PublicKeys keys;
     private final TokenVerifier verifier;

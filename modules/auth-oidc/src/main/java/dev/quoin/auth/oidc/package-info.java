@@ -1,4 +1,4 @@
-/** Users by the tokens of an OpenID issuer. */
+/** Authentication with OpenID Connect tokens. */
 @NullMarked
 package dev.quoin.auth.oidc;
 

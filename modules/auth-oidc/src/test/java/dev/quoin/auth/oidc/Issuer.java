@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.function.UnaryOperator;
 
-/** An issuer of tokens, with one key. */
+/** A token issuer with one signing key. */
 final class Issuer {
     static final String NAME = "https://issuer.example";
     static final String AUDIENCE = "quoin";
@@ -30,7 +30,7 @@ final class Issuer {
         }
     }
 
-    /** What it publishes. */
+    /** Returns the public key set as JSON. */
     String keys() {
         return new JWKSet(key).toString(true);
     }
@@ -39,12 +39,12 @@ final class Issuer {
         return key;
     }
 
-    /** A good token for an hour. */
+    /** Returns a token that is valid for 1 hour. */
     String token(String user) {
         return token(claims -> claims.subject(user));
     }
 
-    /** A token like a good one but for some claims. */
+    /** Returns an otherwise valid token with modified claims. */
     String token(UnaryOperator<JWTClaimsSet.Builder> changes) {
         JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder()
                 .issuer(NAME)

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An issuer at a URL that takes new keys into use. */
+/** Tests key rotation by an issuer that publishes its keys at a URL. */
 final class KeyRotationTest {
     private final SimHost host = SimHost.alone(1);
     private final AtomicInteger asked = new AtomicInteger();
@@ -68,7 +68,7 @@ final class KeyRotationTest {
     }
 
     @Test
-    void aNewKeyIsFetchedWhenATokenNamesItAndTheOldOneIsForgotten() {
+    void unknownKeyIdTriggersRefreshThatDropsOldKey() {
         Issuer old = new Issuer("old");
         Issuer fresh = new Issuer("fresh");
         open(old);
@@ -83,7 +83,7 @@ final class KeyRotationTest {
     }
 
     @Test
-    void forgedTokensDoNotMakeItAskAllTheTime() {
+    void rateLimitsRefreshesCausedByForgedTokens() {
         open(new Issuer("old"));
         host.simulation().runFor(Duration.ofSeconds(11));
         for (int i = 0; i < 100; i++) {
@@ -94,7 +94,7 @@ final class KeyRotationTest {
     }
 
     @Test
-    void anIssuerThatDoesNotAnswerLeavesTheOldKeysInForce() {
+    void keepsOldKeysWhileIssuerIsUnavailable() {
         Issuer issuer = new Issuer("old");
         open(issuer);
         status = 503;

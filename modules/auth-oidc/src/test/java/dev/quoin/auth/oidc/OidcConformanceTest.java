@@ -22,7 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The provider against the kit. */
+/** Runs the conformance tests on the OIDC provider. */
 final class OidcConformanceTest extends AuthProviderConformance {
     private final Issuer issuer = new Issuer("k1");
 
@@ -71,7 +71,7 @@ final class OidcConformanceTest extends AuthProviderConformance {
                 new Credentials(Listener.PEER, List.of(), good));
     }
 
-    /** The oldest trick: what everybody may know, taken for a shared secret. */
+    /** Returns a token for the algorithm confusion attack, which uses the public key as an HMAC secret. */
     private String signedWithThePublicKey() {
         JWTClaimsSet claims = new JWTClaimsSet.Builder()
                 .issuer(Issuer.NAME)

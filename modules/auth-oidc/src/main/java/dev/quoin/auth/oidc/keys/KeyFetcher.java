@@ -8,21 +8,22 @@ import java.text.ParseException;
 import java.util.List;
 import java.util.Locale;
 
-/** Gets a key set from where it is kept. Blocks. */
+/** Fetches a JSON Web Key Set from a file or URL. Fetching blocks. */
 public interface KeyFetcher {
-    /** More than any issuer has; what is longer is not read. */
+    /** Size limit for a key set, well above the size that any issuer publishes. */
     int MAX_BYTES = 1 << 20;
 
-    /** The text, whole. */
+    /** Reads the complete text of the key set. */
     String text() throws KeysException;
 
-    /** Where it comes from, for messages. */
+    /** Returns the path or URL, for error messages. */
     String place();
 
     /**
-     * From a path or a URL.
+     * Returns a fetcher for a path or URL.
      *
-     * @throws KeysException for a URL whose answers anybody on the way could forge
+     * @throws KeysException if the location is malformed, or is a non-loopback HTTP URL, whose responses could be
+     *     forged
      */
     static KeyFetcher of(String place) throws KeysException {
         String lower = place.toLowerCase(Locale.ROOT);
@@ -47,9 +48,9 @@ public interface KeyFetcher {
     }
 
     /**
-     * The public keys that are there now.
+     * Fetches the current public keys.
      *
-     * @throws KeysException where there are none
+     * @throws KeysException if the key set is unreadable, is invalid or has no public key
      */
     default JWKSet fetch() throws KeysException {
         try {

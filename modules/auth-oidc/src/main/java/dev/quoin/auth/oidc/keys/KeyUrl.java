@@ -12,7 +12,7 @@ import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** A key set at a URL. Redirects are not followed: an issuer that moves says so in its own documents. */
+/** A key set at a URL. Redirects are not followed, because an issuer announces a new location in its own metadata. */
 record KeyUrl(URI url) implements KeyFetcher {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final int OK = 200;
@@ -49,7 +49,10 @@ record KeyUrl(URI url) implements KeyFetcher {
         }
     }
 
-    /** What the last of the causes says: the JDK's client wraps it, and then often says nothing itself. */
+    /**
+     * Returns the message of the innermost cause that has one. The JDK's HTTP client often wraps the cause in an
+     * exception without a message.
+     */
     private static String reason(Exception failure) {
         String said = failure instanceof ConnectException
                 ? "no connection"

@@ -1,15 +1,13 @@
 package dev.quoin.auth.oidc.keys;
 
-/** Keys that cannot be had. The message is one line that names where they should come from. */
+/** Thrown if the keys cannot be fetched. The one-line message names their path or URL. */
 public final class KeysException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** With the place and what is wrong. */
     public KeysException(String place, String what) {
         super(place + ": " + what.replaceAll("\\s*\\R\\s*", "; "));
     }
 
-    /** What the operator reads. */
     @Override
     public String getMessage() {
         return String.valueOf(super.getMessage());

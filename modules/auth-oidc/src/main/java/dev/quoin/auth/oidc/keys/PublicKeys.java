@@ -10,13 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The issuer's keys as they are now. They are read again at intervals, and sooner when somebody misses one; while they
- * cannot be read, the old ones stay. {@link #current} and {@link #missed} may be called by any thread.
+ * The issuer's current public keys. A dedicated thread refreshes them periodically, and sooner if a token names an
+ * unknown key. If a refresh fails, the old keys stay in use. Any thread may call {@link #current} and {@link #missed}.
  */
 public final class PublicKeys implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PublicKeys.class);
 
-    /** Forged tokens name any key; they must not make this node ask its issuer all the time. */
+    /** Minimum interval for refreshes on demand, so that forged tokens cannot make the member flood the issuer. */
     private static final long LEAST_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final Host host;
@@ -28,16 +28,16 @@ public final class PublicKeys implements AutoCloseable {
     private @Nullable String fault;
 
     /**
-     * Keys.
+     * A version of the key set.
      *
-     * @param number grows whenever they change
+     * @param number increases whenever the keys change
      */
     public record Version(JWKSet keys, long number) {}
 
     /**
-     * Reads the keys, and starts the thread that reads them again.
+     * Fetches the keys and starts the refresh thread.
      *
-     * @throws KeysException where they cannot be read
+     * @throws KeysException if the keys cannot be fetched
      */
     public PublicKeys(Host host, KeyFetcher fetcher, Duration interval) throws KeysException {
         this.host = host;
@@ -49,17 +49,19 @@ public final class PublicKeys implements AutoCloseable {
         agent.schedule(intervalNanos, this::again);
     }
 
-    /** The keys now. */
+    /** Returns the current keys. */
     public Version current() {
         return current;
     }
 
-    /** Somebody showed a token whose key is not there: perhaps the issuer has a new one. */
+    /**
+     * Requests a rate-limited refresh. Called if a token names an unknown key, which the issuer may have just added.
+     */
     public void missed() {
         long now = host.clock().nanoTime();
         long before = lastAsked.get();
         if (now - before >= LEAST_NANOS && lastAsked.compareAndSet(before, now)) {
-            // Where the inbox is full, the keys are being read already.
+            // If the inbox is full, a refresh is already pending.
             agent.offer(this::read);
         }
     }

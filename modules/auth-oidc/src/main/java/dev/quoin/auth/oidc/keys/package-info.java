@@ -1,4 +1,4 @@
-/** The issuer's public keys, and how they come to be replaced. */
+/** Fetching and refreshing of the issuer's public keys. */
 @NullMarked
 package dev.quoin.auth.oidc.keys;
 

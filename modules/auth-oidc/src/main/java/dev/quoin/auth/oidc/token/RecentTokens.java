@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens that were believed lately. A client sends its token with every request, and a signature costs more than the
- * request. Each token has one place, which a later one may take: so it is bounded, and a look costs no lock and no
- * allocation.
+ * A cache of recently verified tokens. Clients send their token with every request, and verifying its signature costs
+ * more than serving the request. The cache is direct-mapped, so its size is bounded and lookups neither lock nor
+ * allocate. Thread-safe.
  */
 final class RecentTokens {
     private static final int PLACES = 1 << 12;
@@ -16,7 +16,7 @@ final class RecentTokens {
 
     private record Entry(String token, Identity identity, long keys, long untilMillis) {}
 
-    /** Whom a token names; null when it is not here, or is over, or was believed with other keys. */
+    /** Returns the token's identity, or null if it is not cached, has expired or was verified with another key set. */
     @Nullable
     Identity find(String token, long keys, long now) {
         Entry entry = places.get(place(token));

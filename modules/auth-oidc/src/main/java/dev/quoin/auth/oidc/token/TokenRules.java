@@ -1,10 +1,10 @@
 package dev.quoin.auth.oidc.token;
 
 /**
- * What a token must say.
+ * The claims that a token must have.
  *
- * @param issuer who issued it
- * @param audience whom it is meant for
- * @param usernameClaim the claim that names the user, a text
+ * @param issuer the required issuer
+ * @param audience the required audience
+ * @param usernameClaim the name of the string claim that holds the user name
  */
 public record TokenRules(String issuer, String audience, String usernameClaim) {}

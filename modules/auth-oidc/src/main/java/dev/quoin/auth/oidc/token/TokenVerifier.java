@@ -22,16 +22,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Believes tokens that one of the issuer's keys signed. Safe for use by any thread; throws nothing. */
+/** Verifies tokens against the issuer's keys. Thread-safe. Never throws. */
 public final class TokenVerifier {
 
-    /** Longer than headers may be with most servers. */
+    /** Maximum token length, which exceeds the header limit of most servers. */
     private static final int MAX_LENGTH = 16 << 10;
 
-    /** Clocks of issuers differ from ours. */
+    /** Tolerated clock skew between the issuer and this member. */
     private static final long SKEW_MILLIS = Duration.ofSeconds(30).toMillis();
 
-    /** Signatures by private keys that only the issuer has; never one that who can verify can also make. */
+    /** Asymmetric algorithms only. With a symmetric one, any party that can verify a token could also forge one. */
     private static final Set<JWSAlgorithm> ALGORITHMS = algorithms();
 
     private final TokenRules rules;
@@ -40,7 +40,6 @@ public final class TokenVerifier {
     private final RecentTokens recent = new RecentTokens();
     private final DefaultJWSVerifierFactory verifiers = new DefaultJWSVerifierFactory();
 
-    /** With rules, and the keys of the moment. */
     public TokenVerifier(TokenRules rules, PublicKeys keys, Clock clock) {
         this.rules = rules;
         this.keys = keys;
@@ -53,7 +52,7 @@ public final class TokenVerifier {
         return Set.copyOf(all);
     }
 
-    /** Whom a token names; anonymous where it is not believed. */
+    /** Returns the token's identity, or the anonymous identity if verification fails. */
     public Identity identify(String token) {
         PublicKeys.Version version = keys.current();
         long now = clock.wallMillis();
@@ -70,7 +69,7 @@ public final class TokenVerifier {
                     ? believed(token, parsed.getJWTClaimsSet(), version, now)
                     : Identity.anonymous();
         } catch (ParseException | JOSEException | RuntimeException e) {
-            // Whatever a stranger sends, it is a token that nobody gave out.
+            // The token is untrusted input, so any failure means that it is invalid.
             return Identity.anonymous();
         }
     }

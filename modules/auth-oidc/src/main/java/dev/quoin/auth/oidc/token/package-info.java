@@ -1,4 +1,4 @@
-/** Tokens: which are believed, and whom they name. */
+/** Token verification and the mapping from tokens to users. */
 @NullMarked
 package dev.quoin.auth.oidc.token;
 
