@@ -1,4 +1,4 @@
-/** Traces to an OpenTelemetry collector. A plugin: it provides, and exports nothing. */
+/** Exports traces to an OpenTelemetry collector. This plugin provides a service and exports no packages. */
 module dev.quoin.trace.otel {
     requires static org.jspecify;
     requires dev.quoin.api;

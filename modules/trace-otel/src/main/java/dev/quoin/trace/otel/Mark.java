@@ -8,11 +8,11 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which span a request belongs to, and when it was marked: a byte for the form, the ids of trace and span as W3C has
- * them, and microseconds since 1970.
+ * The trace context that accompanies a request to other members. Encoding: a format byte, the W3C trace ID and span ID,
+ * and a timestamp.
  *
- * @param span as other members see it
- * @param epochMicros when it was marked
+ * @param span the request's span, as seen by other members
+ * @param epochMicros the time at which the mark was created, in microseconds since the Unix epoch
  */
 record Mark(SpanContext span, long epochMicros) {
     private static final byte FORM = 1;
@@ -29,7 +29,7 @@ record Mark(SpanContext span, long epochMicros) {
                 .array();
     }
 
-    /** Null for bytes of another form. */
+    /** Decodes a mark. Returns null if the bytes are invalid or have a different format. */
     static @Nullable Mark decode(byte[] bytes) {
         if (bytes.length != SIZE || bytes[0] != FORM) {
             return null;

@@ -23,13 +23,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Spans of the OpenTelemetry SDK. Its processor sends them in batches, on a thread of its own. */
+/** Tracing with the OpenTelemetry SDK, whose span processor exports batches on its own thread. */
 final class OtelTracing implements Tracing {
     private static final AttributeKey<String> SYSTEM = AttributeKey.stringKey("rpc.system");
     private static final AttributeKey<String> SERVICE = AttributeKey.stringKey("rpc.service");
     private static final AttributeKey<String> METHOD = AttributeKey.stringKey("rpc.method");
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    /** A node is to stop soon, also when nobody takes its spans. */
+    /** Shutdown timeout, so that an unreachable collector does not delay the member's exit. */
     private static final long STOP_MILLIS = 500;
 
     private static final Getter HEADERS = new Getter();
@@ -46,9 +46,13 @@ final class OtelTracing implements Tracing {
         this.beginsTraces = beginsTraces;
     }
 
-    /** @param rate the part of the calls that are followed though their client does not ask for it */
+    /**
+     * Starts tracing to the collector at the given address.
+     *
+     * @param rate the fraction of calls to trace if the client sent no trace context
+     */
     static OtelTracing open(String address, String service, String instance, double rate, Clock clock) {
-        // OpenTelemetry would look for another way to keep contexts, from a module that may not ask for one.
+        // Otherwise, OpenTelemetry looks up a context storage provider from a module that lacks the "uses" directive.
         System.setProperty("io.opentelemetry.context.contextStorageProvider", "default");
         Resource resource =
                 Resource.getDefault().toBuilder().put("service.name", service).build();
@@ -106,13 +110,13 @@ final class OtelTracing implements Tracing {
         long begun = from == SINCE_MARKED ? call.epochMicros() * 1000 : over - (to - from);
         tracer.spanBuilder(name)
                 .setParent(Context.root().with(Span.wrap(call.span())))
-                // The clock of the member that made the mark may be ahead.
+                // The clock of the member that created the mark may be ahead.
                 .setStartTimestamp(Math.min(begun, over), TimeUnit.NANOSECONDS)
                 .startSpan()
                 .end(over, TimeUnit.NANOSECONDS);
     }
 
-    /** Anew each time, because wall clocks are set. */
+    /** Converts a monotonic time to epoch nanoseconds. Reads the wall clock each time, because it can be adjusted. */
     private long epochNanos(long at) {
         Instant now = Instant.now();
         return now.getEpochSecond() * 1_000_000_000 + now.getNano() - (clock.nanoTime() - at);
@@ -123,7 +127,7 @@ final class OtelTracing implements Tracing {
         provider.shutdown().join(STOP_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Finds the client's context among the headers of a call. */
+    /** Reads the client's trace context from the headers of a call. */
     private static final class Getter implements TextMapGetter<Function<String, @Nullable String>> {
         @Override
         public Iterable<String> keys(Function<String, @Nullable String> headers) {

@@ -8,7 +8,7 @@ import dev.quoin.api.host.Host;
 import dev.quoin.api.trace.Tracing;
 import dev.quoin.api.trace.TracingProvider;
 
-/** Traces by the flags that etcd has for them. */
+/** Provides OpenTelemetry tracing, configured with etcd's flags. */
 public final class OtelTracingProvider implements TracingProvider {
     static final String ADDRESS = "distributed-tracing-address";
     static final String SERVICE = "distributed-tracing-service-name";
@@ -16,7 +16,6 @@ public final class OtelTracingProvider implements TracingProvider {
     static final String RATE = "distributed-tracing-sampling-rate";
     static final int ALL = 1_000_000;
 
-    /** As every provider, without arguments. */
     public OtelTracingProvider() {}
 
     @Override

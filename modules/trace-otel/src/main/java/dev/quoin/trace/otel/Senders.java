@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * Finds what sends spans over gRPC. OpenTelemetry would look for it from a module that does not say so, and find
- * nothing.
+ * Loads the gRPC span sender. OpenTelemetry's default loader would not find it, because its module lacks the
+ * {@code uses} directive.
  */
 final class Senders implements ComponentLoader {
     @Override

@@ -1,4 +1,4 @@
-/** Spans by the OpenTelemetry SDK, sent by its OTLP exporter. */
+/** Tracing with the OpenTelemetry SDK and its OTLP exporter. */
 @NullMarked
 package dev.quoin.trace.otel;
 

@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The kit, with spans that go over gRPC to a receiver. */
+/** Runs the conformance tests with spans exported over gRPC to a local receiver. */
 class OtelConformanceTest extends TracingConformance {
     private final Receiver receiver = new Receiver();
 
@@ -42,7 +42,7 @@ class OtelConformanceTest extends TracingConformance {
     }
 
     @Test
-    void callsAreFollowedAtTheRateThatIsAskedFor() {
+    void samplesCallsAtConfiguredRate() {
         try (Tracing tracing = open("1000000")) {
             TracedCall call = Objects.requireNonNull(tracing.begin("/etcdserverpb.KV/Put", name -> null));
             call.end(StatusCode.OK, "");

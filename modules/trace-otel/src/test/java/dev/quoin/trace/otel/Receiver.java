@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Takes spans as a collector does. */
+/** A minimal OTLP collector that records the spans it receives. */
 final class Receiver extends TraceServiceGrpc.TraceServiceImplBase implements AutoCloseable {
     private final List<SeenSpan> spans = new CopyOnWriteArrayList<>();
     private final Server server;
