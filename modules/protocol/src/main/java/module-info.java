@@ -1,4 +1,4 @@
-/** The etcd v3 protocol: its messages, its methods and its errors. */
+/** The etcd v3 protocol: messages, methods and errors. */
 module dev.quoin.protocol {
     requires static transitive org.jspecify;
     requires transitive com.google.protobuf;

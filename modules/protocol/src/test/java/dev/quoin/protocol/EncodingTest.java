@@ -21,10 +21,10 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** Bytes worked out by hand from the encoding rules, where etcd's messages are particular about them. */
+/** Checks encoding details that matter for etcd's messages against bytes derived from the protobuf encoding rules. */
 class EncodingTest {
     @Test
-    void writesFieldsInTheOrderOfTheirNumbers() {
+    void writesFieldsInFieldNumberOrder() {
         var put = PutRequest.newBuilder()
                 .setValue(utf8("bar"))
                 .setKey(utf8("foo"))
@@ -34,7 +34,7 @@ class EncodingTest {
     }
 
     @Test
-    void leavesOutWhatIsZero() {
+    void omitsZeroValues() {
         var tombstone = KeyValue.newBuilder()
                 .setKey(utf8("a"))
                 .setModRevision(4)
@@ -68,14 +68,14 @@ class EncodingTest {
     }
 
     @Test
-    void writesAChosenValueEvenIfItIsZero() {
+    void writesOneofFieldEvenIfZero() {
         var compare = Compare.newBuilder().setVersion(0);
 
         assertThat(hex(compare.build())).isEqualTo("2000");
     }
 
     @Test
-    void putsTheHeaderOfALoggedRequestBehindTheRequest() {
+    void writesInternalRaftRequestHeaderLast() {
         var request = InternalRaftRequest.newBuilder()
                 .setHeader(RequestHeader.newBuilder().setID(7))
                 .setPut(PutRequest.newBuilder().setKey(utf8("k")));
@@ -84,7 +84,7 @@ class EncodingTest {
     }
 
     @Test
-    void tellsAZeroFromNothingInRaftMessages() throws InvalidProtocolBufferException {
+    void distinguishesZeroFromUnsetInRaftMessages() throws InvalidProtocolBufferException {
         var entry = Entry.newBuilder().setType(EntryType.EntryNormal).setTerm(0).setIndex(1);
 
         assertThat(hex(entry.build())).isEqualTo("0800" + "1000" + "1801");
@@ -100,7 +100,7 @@ class EncodingTest {
     }
 
     @Test
-    void passesOnWhatANewerPeerWrote() throws InvalidProtocolBufferException {
+    void preservesUnknownFieldsAndEnumValues() throws InvalidProtocolBufferException {
         String newer = "0a016b" + "b23f0474657374";
         String newerEnum = "2863";
         String newerEntry = "0863" + "1001";
@@ -114,7 +114,7 @@ class EncodingTest {
     }
 
     @Test
-    void refusesCutOffAndMalformedMessages() {
+    void rejectsTruncatedAndMalformedMessages() {
         assertThatThrownBy(() -> PutRequest.parseFrom(bytes("0a03666f")))
                 .isInstanceOf(InvalidProtocolBufferException.class);
         assertThatThrownBy(() -> RequestHeader.parseFrom(bytes("1201ff")))

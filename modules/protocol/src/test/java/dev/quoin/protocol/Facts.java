@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Tables of facts about etcd, one to a line, that stand beside the tests. */
+/** Reads test resources that list facts about etcd, one per line. */
 public final class Facts {
     private Facts() {}
 

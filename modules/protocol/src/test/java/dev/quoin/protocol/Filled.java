@@ -5,11 +5,14 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 
-/** Messages in which every field is set, to a value that is not its default. */
+/** Builds messages in which every field has a non-default value. */
 public final class Filled {
     private Filled() {}
 
-    /** Messages inside are filled to the given depth, where recursive types end. Of a oneof the last field remains. */
+    /**
+     * Returns a message with all fields set. Nested messages are filled to the given depth, which bounds recursive
+     * types. In a oneof, the last field wins.
+     */
     public static Message like(Message prototype, int depth) {
         Message.Builder builder = prototype.newBuilderForType();
         for (FieldDescriptor field : prototype.getDescriptorForType().getFields()) {
@@ -18,7 +21,7 @@ public final class Filled {
         return builder.build();
     }
 
-    /** The message with one more field set, if need be in the place of another of its oneof. */
+    /** Returns a copy with the given field set, which replaces any other field of the same oneof. */
     public static Message with(Message message, FieldDescriptor field) {
         Message.Builder builder = message.toBuilder();
         return fill(builder, field, 1).build();
@@ -38,7 +41,7 @@ public final class Filled {
     private static Object value(Message.Builder builder, FieldDescriptor field, int depth, int salt) {
         int number = field.getNumber();
         return switch (field.getJavaType()) {
-            // Negative: as unsigned numbers these are the large ones, and take the longest encoding.
+            // Negative values are the largest as unsigned numbers, and have the longest encoding.
             case INT -> -number * salt;
             case LONG -> -1_000_000_007L * number * salt;
             case BOOLEAN -> true;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is written is read again, whatever the message and whichever its fields. */
+/** Tests that every message and field survives serialization and parsing. */
 class RoundTripTest {
     static Stream<Message> everyMessage() {
         return Schema.messages().map(Schema::prototype);
@@ -23,14 +23,14 @@ class RoundTripTest {
 
     @ParameterizedTest
     @MethodSource("everyMessage")
-    void anEmptyMessageTakesNoBytes(Message prototype) throws InvalidProtocolBufferException {
+    void emptyMessageEncodesToZeroBytes(Message prototype) throws InvalidProtocolBufferException {
         assertThat(prototype.toByteArray()).isEmpty();
         assertThat(prototype.getParserForType().parseFrom(new byte[0])).isEqualTo(prototype);
     }
 
     @ParameterizedTest
     @MethodSource("everyMessage")
-    void aFullMessageIsReadAsItWasWritten(Message prototype) throws InvalidProtocolBufferException {
+    void fullMessageRoundTrips(Message prototype) throws InvalidProtocolBufferException {
         Message written = Filled.like(prototype, 3);
 
         Message read = prototype.getParserForType().parseFrom(written.toByteString());
@@ -41,7 +41,7 @@ class RoundTripTest {
 
     @ParameterizedTest
     @MethodSource("everyField")
-    void aFieldAloneIsReadAsItWasWritten(FieldDescriptor field) throws InvalidProtocolBufferException {
+    void singleFieldRoundTrips(FieldDescriptor field) throws InvalidProtocolBufferException {
         Message prototype = Schema.prototype(field.getContainingType());
         Message written = Filled.with(prototype, field);
 

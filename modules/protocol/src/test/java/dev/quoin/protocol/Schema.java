@@ -21,7 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** All that was generated, as its descriptors tell it. */
+/** The descriptors of all generated code. */
 public final class Schema {
     private static final Set<FileDescriptor> FILES = withDependencies(
             RaftRequestProto.getDescriptor(),
@@ -42,7 +42,7 @@ public final class Schema {
         return FILES;
     }
 
-    /** The messages that stand alone: all but the entries of maps. */
+    /** Returns all top-level message types, which excludes only map entries. */
     public static Stream<Descriptor> messages() {
         return FILES.stream().flatMap(file -> file.getMessageTypes().stream());
     }
@@ -53,7 +53,7 @@ public final class Schema {
                 .flatMap(service -> service.getMethods().stream());
     }
 
-    /** The empty instance of the class that was generated for a message. */
+    /** Returns the default instance of the class generated for a message. */
     public static Message prototype(Descriptor message) {
         String name = message.getFile().getOptions().getJavaPackage() + "." + message.getName();
         try {

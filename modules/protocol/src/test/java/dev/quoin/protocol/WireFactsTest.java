@@ -13,13 +13,13 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds what is generated against etcd's: nothing missing, nothing more, nothing different. */
+/** Checks that the generated schema matches etcd's exactly. */
 class WireFactsTest {
     @Test
-    void describesTheSameWireAsEtcd() throws IOException {
+    void matchesEtcdWireSchema() throws IOException {
         List<String> facts = Facts.read("wire.facts");
 
-        // etcd has no facts of what it does not serve: reflection, and Quoin's own.
+        // Skip the services that etcd does not have: reflection and Quoin's extensions.
         List<String> ours = Schema.files().stream()
                 .filter(file -> !file.getPackage().startsWith("grpc.reflection")
                         && !file.getPackage().equals("quoinpb"))

@@ -1,8 +1,8 @@
 package dev.quoin.protocol.error;
 
 /**
- * Every error an etcd server answers with. Clients recognise an error by its text, so code and text are etcd's to the
- * letter, its spelling included.
+ * All errors that the etcd server returns. Clients identify an error by its text, so each code and text matches etcd
+ * exactly, including its spelling.
  */
 public enum EtcdError {
     EMPTY_KEY(GrpcCode.INVALID_ARGUMENT, "etcdserver: key is not provided"),
@@ -82,12 +82,12 @@ public enum EtcdError {
         this.text = text;
     }
 
-    /** The gRPC status code, one of {@link GrpcCode}. */
+    /** Returns the gRPC status code, one of the {@link GrpcCode} constants. */
     public int code() {
         return code;
     }
 
-    /** The whole status message, without any detail of the request. */
+    /** Returns the complete status message, which contains no request-specific details. */
     public String text() {
         return text;
     }

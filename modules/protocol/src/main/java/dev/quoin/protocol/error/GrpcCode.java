@@ -1,6 +1,6 @@
 package dev.quoin.protocol.error;
 
-/** The status codes of gRPC, as they stand in the {@code grpc-status} trailer. */
+/** The gRPC status codes, as sent in the {@code grpc-status} trailer. */
 public final class GrpcCode {
     public static final int OK = 0;
     public static final int CANCELLED = 1;

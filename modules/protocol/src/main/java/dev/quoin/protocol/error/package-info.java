@@ -1,4 +1,4 @@
-/** The errors of the etcd v3 API: their gRPC status codes and their texts. */
+/** The errors of the etcd v3 API, with their gRPC status codes and messages. */
 @NullMarked
 package dev.quoin.protocol.error;
 

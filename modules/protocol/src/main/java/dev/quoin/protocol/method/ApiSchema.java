@@ -26,8 +26,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The descriptors of all services and of what they import. To make them costs a starting node tens of milliseconds, so
- * this is made when somebody asks.
+ * The descriptors of all services and their imports. Building them would add tens of milliseconds to startup, so the
+ * schema is created on demand.
  */
 public final class ApiSchema {
     private final Map<String, FileDescriptor> files = new LinkedHashMap<>();
@@ -51,24 +51,24 @@ public final class ApiSchema {
                 .forEach(this::add);
     }
 
-    /** All files, each behind those that it imports. */
+    /** Returns all files, each after the files that it imports. */
     public Collection<FileDescriptor> files() {
         return files.values();
     }
 
-    /** All services. */
+    /** Returns all services. */
     public List<ServiceDescriptor> services() {
         return files.values().stream()
                 .flatMap(file -> file.getServices().stream())
                 .toList();
     }
 
-    /** The file of a name, or null. */
+    /** Returns the file with the given name, or null if there is none. */
     public @Nullable FileDescriptor file(String name) {
         return files.get(name);
     }
 
-    /** The file that declares something, by its full name; or null. */
+    /** Returns the file that declares a fully qualified symbol, or null if there is none. */
     public @Nullable FileDescriptor declaring(String symbol) {
         return symbols.get(symbol);
     }

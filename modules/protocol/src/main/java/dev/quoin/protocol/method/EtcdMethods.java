@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every method of the etcd v3 API and of ours, named by its service and itself. The message classes are loaded here but
- * initialised only when asked for: to do it for all of them at once costs a starting node 50 ms.
+ * All methods of the etcd v3 API and of Quoin's extensions, named by service and method. The message classes are loaded
+ * here but initialized lazily, because initializing all of them would add 50 ms to startup.
  */
 public enum EtcdMethods {
     KV_RANGE("/etcdserverpb.KV/Range", UNARY, RangeRequest.class, RangeResponse.class),
@@ -115,9 +115,9 @@ public enum EtcdMethods {
             BIDIRECTIONAL,
             ServerReflectionRequest.class,
             ServerReflectionResponse.class),
-    /** Quoin's own. */
+    /** A Quoin extension. */
     RECORDER_RECORD("/quoinpb.Recorder/Record", SERVER_STREAM, RecordRequest.class, RecordResponse.class),
-    /** Quoin's own. */
+    /** A Quoin extension. */
     WATCHERS_LIST("/quoinpb.Watchers/List", UNARY, WatcherListRequest.class, WatcherListResponse.class);
 
     private static final Map<String, EtcdMethods> BY_PATH =
@@ -135,27 +135,30 @@ public enum EtcdMethods {
         this.response = response;
     }
 
-    /** The method of a path such as {@code /etcdserverpb.KV/Range}, or null if the API has none of that path. */
+    /** Returns the method for a path such as {@code /etcdserverpb.KV/Range}, or null if there is none. */
     public static @Nullable EtcdMethods find(String path) {
         return BY_PATH.get(path);
     }
 
-    /** What stands in the {@code :path} header of a call. */
+    /** Returns the value of the {@code :path} header for this method. */
     public String path() {
         return path;
     }
 
-    /** Which side sends a stream. */
+    /** Returns the streaming kind of this method. */
     public MethodKind kind() {
         return kind;
     }
 
-    /** The empty request: its parser reads one, its descriptor names the fields. Found by reflection; keep it. */
+    /**
+     * Returns the default request instance, which provides the parser and descriptor. Uses reflection, so callers
+     * should cache the result.
+     */
     public Message request() {
         return Internal.getDefaultInstance(request);
     }
 
-    /** The empty response. Found by reflection; keep it. */
+    /** Returns the default response instance. Uses reflection, so callers should cache the result. */
     public Message response() {
         return Internal.getDefaultInstance(response);
     }

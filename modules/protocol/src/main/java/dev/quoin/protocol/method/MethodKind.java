@@ -1,6 +1,6 @@
 package dev.quoin.protocol.method;
 
-/** Which side of a call sends a stream of messages instead of exactly one. */
+/** Specifies which sides of a call send a stream of messages instead of exactly one. */
 public enum MethodKind {
     UNARY(false, false),
     SERVER_STREAM(false, true),
@@ -15,12 +15,12 @@ public enum MethodKind {
         this.serverStreams = serverStreams;
     }
 
-    /** Whether the client may send any number of requests. */
+    /** Returns true if the client may send any number of requests. */
     public boolean clientStreams() {
         return clientStreams;
     }
 
-    /** Whether the server may send any number of responses. */
+    /** Returns true if the server may send any number of responses. */
     public boolean serverStreams() {
         return serverStreams;
     }

@@ -1,4 +1,4 @@
-/** The methods of the etcd v3 API: their paths, their kinds and their messages. */
+/** The methods of the etcd v3 API, with their paths, streaming kinds and message types. */
 @NullMarked
 package dev.quoin.protocol.method;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class EtcdErrorTest {
     @Test
-    void answersWithTheCodesAndTextsOfEtcd() throws IOException {
+    void matchesEtcdCodesAndMessages() throws IOException {
         List<String> facts = Facts.read("errors.facts");
 
         List<String> ours = Arrays.stream(EtcdError.values())
@@ -22,7 +22,7 @@ class EtcdErrorTest {
     }
 
     @Test
-    void canBeToldApartByTheirTexts() {
+    void messagesAreUnique() {
         assertThat(Arrays.stream(EtcdError.values()).map(EtcdError::text)).doesNotHaveDuplicates();
     }
 }

@@ -18,7 +18,7 @@ class EtcdMethodsTest {
     }
 
     @Test
-    void knowsTheMethodsOfTheServicesAndNoOther() {
+    void listsExactlyTheServiceMethods() {
         List<String> paths = everyMethod().map(EtcdMethodsTest::path).toList();
 
         assertThat(paths).hasSizeGreaterThan(50);
@@ -28,7 +28,7 @@ class EtcdMethodsTest {
 
     @ParameterizedTest
     @MethodSource("everyMethod")
-    void tellsKindAndMessagesOfAMethod(MethodDescriptor expected) {
+    void reportsKindAndMessageTypes(MethodDescriptor expected) {
         EtcdMethods method = EtcdMethods.find(path(expected));
 
         assertThat(method).isNotNull();
@@ -40,7 +40,7 @@ class EtcdMethodsTest {
     }
 
     @Test
-    void findsNothingUnderAnUnknownPath() {
+    void returnsNullForUnknownPath() {
         assertThat(EtcdMethods.find("/etcdserverpb.KV/range")).isNull();
         assertThat(EtcdMethods.find("etcdserverpb.KV/Range")).isNull();
         assertThat(EtcdMethods.find("")).isNull();
