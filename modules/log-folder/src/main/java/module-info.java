@@ -1,4 +1,4 @@
-/** A shared log in a folder that all members reach. A plugin: it provides, and exports nothing. */
+/** A shared log in a directory that all members can access. This plugin provides a service and exports no packages. */
 module dev.quoin.log.folder {
     requires static org.jspecify;
     requires dev.quoin.api;

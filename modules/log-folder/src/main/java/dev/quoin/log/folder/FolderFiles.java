@@ -16,9 +16,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** The log in its files. One thread appends, one reads. */
+/** The files of the log. One thread appends and trims, and another thread reads. */
 final class FolderFiles implements AutoCloseable {
-    /** The system's locks are between processes. */
+    /** One lock per directory within this process, because file locks only exclude other processes. */
     private static final Map<Path, Lock> LOCKS = new ConcurrentHashMap<>();
 
     private final Path folder;
@@ -35,14 +35,15 @@ final class FolderFiles implements AutoCloseable {
                 folder.resolve("head"), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
-    /** Does something with the head while nobody else appends. */
+    /** An update of the head, which runs under the append lock. */
     private interface Change {
         Head make(Head now) throws IOException;
     }
 
     private Head change(Change change) throws IOException {
         lock.lock();
-        // Closing any channel of a file gives up the process's lock of it, so nobody else may have one.
+        // Closing any channel to a file releases the process's lock on it, so only the holder of the in-process lock
+        // may open this file.
         try (FileChannel file =
                         FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock held = file.lock()) {
@@ -75,7 +76,7 @@ final class FolderFiles implements AutoCloseable {
         }
     }
 
-    /** Returns what lies behind a position, or null when there is nothing. */
+    /** Returns the records after a position, or null if there are none yet. */
     @Nullable
     LogBatch read(long after, int maxBytes) throws IOException {
         Head now = Head.read(head);
@@ -97,7 +98,7 @@ final class FolderFiles implements AutoCloseable {
         return new LogBatch(first, records);
     }
 
-    /** Goes on in the file of before where that is right. */
+    /** Returns a reader at the position, reusing the open reader if it is already there. */
     private SegmentReader at(long position) throws IOException {
         SegmentReader open = reader;
         if (open == null || open.next() != position || open.isAtEnd()) {

@@ -17,10 +17,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A client of a log in a folder: one thread appends, one reads, and is woken by the system when a file changes. */
+/**
+ * A client of a log that is stored in a directory. One thread appends. Another thread reads, and is woken by file
+ * change notifications.
+ */
 final class FolderLog implements SharedLog {
     private static final int INBOX = 1024;
-    /** Some file systems tell nobody of changes. */
+    /** Polling interval, because some file systems send no change notifications. */
     private static final long LOOK_AGAIN_MILLIS = 250;
 
     private final Path folder;
@@ -39,12 +42,16 @@ final class FolderLog implements SharedLog {
         reading = host.startAgent("folder-log-read", INBOX, () -> {});
     }
 
-    /** A step on the files. */
+    /** An operation on the log files. */
     private interface Step<T> {
         T run() throws IOException;
     }
 
-    /** @param unknown what a failure says of the outcome */
+    /**
+     * Runs an operation on the agent's thread.
+     *
+     * @param unknown the reason to report for an I/O error, which tells the caller whether the outcome is unknown
+     */
     private <T> void run(Agent agent, Completion<T> done, Reason unknown, Step<T> step) {
         boolean taken = agent.offer(() -> {
             T result;
@@ -104,7 +111,7 @@ final class FolderLog implements SharedLog {
                 key.reset();
             }
         } catch (InterruptedException | ClosedWatchServiceException e) {
-            // Closed, as a rule: seen below.
+            // This normally means that the log was closed, which is checked below.
         }
         if (closed) {
             throw stopped();
@@ -123,7 +130,7 @@ final class FolderLog implements SharedLog {
             reading.close();
             files.close();
         } catch (IOException e) {
-            // Nothing that was acknowledged depends on it.
+            // Safe to ignore: acknowledged records are already durable.
         }
     }
 }

@@ -11,9 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Keeps a shared log in a folder. */
+/** Provides a shared log that is stored in a directory. */
 public final class FolderLogProvider implements SharedLogProvider {
-    /** For {@link java.util.ServiceLoader}. */
     public FolderLogProvider() {}
 
     @Override

@@ -6,14 +6,14 @@ import java.nio.channels.FileChannel;
 import java.util.zip.CRC32C;
 
 /**
- * Where the log begins and ends. The file has two of them, which are written in turn: a write that is cut off leaves
- * the other one.
+ * The start and end of the log. Writes alternate between two slots in the head file, so a torn write leaves the
+ * previous head intact.
  *
- * @param version grows with each write
- * @param first the first position that the log holds
- * @param last the last position
- * @param segment the first position of the file with the end
- * @param size the size of that file up to the end
+ * @param version increases with each write
+ * @param first the first position in the log
+ * @param last the last position in the log
+ * @param segment the first position of the last segment
+ * @param size the number of valid bytes in the last segment
  */
 record Head(long version, long first, long last, long segment, long size) {
     static final Head EMPTY = new Head(0, 1, 0, 1, 0);
@@ -21,7 +21,7 @@ record Head(long version, long first, long last, long segment, long size) {
     private static final int BYTES = 5 * Long.BYTES + Integer.BYTES;
     private static final int PLACE = 4096;
 
-    /** Reads the newer one; {@link #EMPTY} where there is none. */
+    /** Reads the newer of the two slots. Returns {@link #EMPTY} if neither is valid. */
     static Head read(FileChannel file) throws IOException {
         Head one = read(file, 0);
         Head other = read(file, PLACE);
@@ -41,11 +41,11 @@ record Head(long version, long first, long last, long segment, long size) {
     private static int sum(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), 0, BYTES - Integer.BYTES);
-        // An empty file is no head.
+        // Inverted, so that an empty file is never taken for a valid head.
         return ~(int) crc.getValue();
     }
 
-    /** Makes it durable. */
+    /** Writes this head to its slot and syncs the file. */
     void write(FileChannel file) throws IOException {
         ByteBuffer out = ByteBuffer.allocate(BYTES);
         out.putLong(version).putLong(first).putLong(last).putLong(segment).putLong(size);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/** Reads the records of one file in their order. */
+/** Reads the records of one segment sequentially. */
 final class SegmentReader implements AutoCloseable {
     private final FileChannel file;
     private long next;
@@ -15,7 +15,7 @@ final class SegmentReader implements AutoCloseable {
         this.next = first;
     }
 
-    /** The position of the next record. */
+    /** Returns the position of the next record. */
     long next() {
         return next;
     }

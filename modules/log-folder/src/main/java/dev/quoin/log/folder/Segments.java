@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The files with the records, each named by its first position. A record has its length before it. */
+/** The segment files, each named after its first position. Records are length-prefixed. */
 final class Segments {
     private static final String ENDING = ".log";
-    /** Beyond this size, a new file begins. */
+    /** A new segment starts once the current one reaches this size. */
     private static final long MOST_BYTES = 16L << 20;
 
     private final Path folder;
@@ -26,7 +26,7 @@ final class Segments {
         return folder.resolve(String.format(Locale.ROOT, "%016x", first) + ENDING);
     }
 
-    /** Appends records behind a head, durably, and returns the head that shows them. */
+    /** Durably appends records after the given head, and returns the new head that includes them. */
     Head append(Head head, List<byte[]> records) throws IOException {
         cutOff(head);
         boolean full = head.size() >= MOST_BYTES;
@@ -49,7 +49,7 @@ final class Segments {
         return new Head(head.version() + 1, head.first(), head.last() + records.size(), segment, at);
     }
 
-    /** What lies behind the end was never shown to anybody. */
+    /** Truncates any bytes after the end of the log. They were never visible to readers. */
     private void cutOff(Head head) throws IOException {
         Path path = file(head.segment());
         if (Files.exists(path) && Files.size(path) > head.size()) {
@@ -65,7 +65,7 @@ final class Segments {
         }
     }
 
-    /** Removes the files that hold nothing any more. */
+    /** Deletes the segments whose records have all been trimmed. */
     void clean(Head head) throws IOException {
         List<Long> all = list();
         for (int i = 0; i + 1 < all.size(); i++) {
@@ -75,7 +75,7 @@ final class Segments {
         }
     }
 
-    /** Opens the file that holds a position. */
+    /** Opens the segment that contains a position. */
     SegmentReader open(long position) throws IOException {
         long first = list().stream()
                 .filter(begin -> begin <= position)

@@ -1,6 +1,7 @@
 /**
- * A shared log in files. Whoever appends holds a lock; {@code head} says where the log begins and ends, and is written
- * once the records are durable. What lies behind the end was never acknowledged, and is written over.
+ * A shared log that is stored in files. An appender holds a file lock. The {@code head} file records the start and end
+ * of the log, and is written only after the records are durable. Data after the end was never acknowledged, and the
+ * next append overwrites it.
  */
 @NullMarked
 package dev.quoin.log.folder;

@@ -32,7 +32,7 @@ class FolderLogTest extends SharedLogConformance {
     }
 
     @Test
-    void anAppendThatWasCutOffIsWrittenOver() throws IOException {
+    void overwritesTornAppend() throws IOException {
         try (FolderFiles files = new FolderFiles(folder)) {
             files.append(0, List.of(new byte[] {1}));
             Path segment = folder.resolve("0000000000000001.log");
@@ -42,9 +42,9 @@ class FolderLogTest extends SharedLogConformance {
         }
     }
 
-    /** The two heads are written in turn. */
+    /** Writes alternate between the two head slots. */
     @Test
-    void aHeadThatWasCutOffLeavesTheOneBefore() throws IOException {
+    void tornHeadFallsBackToPreviousHead() throws IOException {
         try (FolderFiles files = new FolderFiles(folder)) {
             files.append(0, List.of(new byte[] {1}));
             files.append(1, List.of(new byte[] {2}));
