@@ -97,7 +97,8 @@ final class StateFile {
     private static void encode(State state, DataOutputStream out) throws IOException {
         out.writeLong(state.applied());
         out.writeInt(state.tables().size());
-        for (Map.Entry<String, NavigableMap<byte[], byte[]>> table : state.tables().entrySet()) {
+        for (Map.Entry<String, NavigableMap<byte[], byte[]>> table :
+                state.tables().entrySet()) {
             out.writeUTF(table.getKey());
             out.writeInt(table.getValue().size());
             for (Map.Entry<byte[], byte[]> row : table.getValue().entrySet()) {

@@ -25,8 +25,7 @@ final class IndexMark implements AutoCloseable {
 
     IndexMark(Path directory) throws IOException {
         file = directory.resolve(NAME);
-        channel = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         mark = new AlternatingMark(file, channel, MAGIC, 1);
         last = mark.read();
         number = last == null ? 0 : last.number();

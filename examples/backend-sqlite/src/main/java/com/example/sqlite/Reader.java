@@ -55,13 +55,15 @@ final class Reader implements AutoCloseable {
 
     /** Returns the row with the greatest key at or below the given key. The value is loaded only on an exact match. */
     synchronized Found floor(String table, byte[] key) {
-        return one(table, "SELECT k, n, h, c, v FROM \"" + table + "\" WHERE k <= ? ORDER BY k DESC LIMIT 1", key, false);
+        return one(
+                table, "SELECT k, n, h, c, v FROM \"" + table + "\" WHERE k <= ? ORDER BY k DESC LIMIT 1", key, false);
     }
 
     /** Returns the row with the greatest key below the given key, or the last row if the key is null. */
     synchronized Found lower(String table, byte[] key) {
         String where = key == null ? "" : " WHERE k < ?";
-        return one(table, "SELECT k, n, h, c, v FROM \"" + table + "\"" + where + " ORDER BY k DESC LIMIT 1", key, true);
+        return one(
+                table, "SELECT k, n, h, c, v FROM \"" + table + "\"" + where + " ORDER BY k DESC LIMIT 1", key, true);
     }
 
     private Found one(String table, String sql, byte[] key, boolean always) {
@@ -89,7 +91,8 @@ final class Reader implements AutoCloseable {
         long bytes = 0;
         byte[] expected = key;
         try {
-            PreparedStatement statement = prepared("SELECT k, n, h, c, v FROM \"" + table + "\" WHERE k >= ? ORDER BY k");
+            PreparedStatement statement =
+                    prepared("SELECT k, n, h, c, v FROM \"" + table + "\" WHERE k >= ? ORDER BY k");
             statement.setBytes(1, key);
             try (ResultSet rows = statement.executeQuery()) {
                 while (expected != null && count < most && bytes < BATCH_BYTES) {

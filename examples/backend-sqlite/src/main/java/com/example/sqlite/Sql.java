@@ -22,7 +22,8 @@ final class Sql {
                 default -> Kind.IO;
             };
         }
-        return new StorageException(kind, file + ": " + String.valueOf(e.getMessage()).replace('\n', ' '), e);
+        return new StorageException(
+                kind, file + ": " + String.valueOf(e.getMessage()).replace('\n', ' '), e);
     }
 
     static StorageException corrupt(Path file, String what) {

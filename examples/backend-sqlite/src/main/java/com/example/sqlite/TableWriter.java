@@ -30,8 +30,10 @@ final class TableWriter implements Memtable.Visitor, AutoCloseable {
         this.file = file;
         this.table = table;
         String quoted = "\"" + table + "\"";
-        floor = connection.prepareStatement("SELECT k, n, h, c FROM " + quoted + " WHERE k <= ? ORDER BY k DESC LIMIT 1");
-        lower = connection.prepareStatement("SELECT k, n, h, c FROM " + quoted + " WHERE k < ? ORDER BY k DESC LIMIT 1");
+        floor = connection.prepareStatement(
+                "SELECT k, n, h, c FROM " + quoted + " WHERE k <= ? ORDER BY k DESC LIMIT 1");
+        lower = connection.prepareStatement(
+                "SELECT k, n, h, c FROM " + quoted + " WHERE k < ? ORDER BY k DESC LIMIT 1");
         insert = connection.prepareStatement("INSERT INTO " + quoted + " (k, n, h, c, v) VALUES (?, ?, ?, ?, ?)");
         update = connection.prepareStatement("UPDATE " + quoted + " SET h = ?, c = ?, v = ? WHERE k = ?");
         link = connection.prepareStatement("UPDATE " + quoted + " SET n = ?, c = ? WHERE k = ?");

@@ -72,8 +72,13 @@ class CoordinationTest {
         CompletableFuture<String> heard = new CompletableFuture<>();
         long now = client.getKVClient().get(bell).get().getHeader().getRevision();
         WatchOption next = WatchOption.builder().withRevision(now + 1).build();
-        try (Watcher watcher = client.getWatchClient().watch(bell, next, response -> response.getEvents()
-                .forEach(event -> heard.complete(event.getKeyValue().getValue().toString(UTF_8))))) {
+        try (Watcher watcher = client.getWatchClient()
+                .watch(
+                        bell,
+                        next,
+                        response -> response.getEvents()
+                                .forEach(event -> heard.complete(
+                                        event.getKeyValue().getValue().toString(UTF_8))))) {
             CLUSTER.cluster().killLeader();
             client.getKVClient().put(bell, bytes("ding")).get();
             assertThat(heard.get()).isEqualTo("ding");

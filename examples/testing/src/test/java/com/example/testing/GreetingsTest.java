@@ -50,6 +50,12 @@ class GreetingsTest {
     }
 
     private static String read(Client client) throws Exception {
-        return client.getKVClient().get(KEY).get().getKvs().getFirst().getValue().toString(UTF_8);
+        return client.getKVClient()
+                .get(KEY)
+                .get()
+                .getKvs()
+                .getFirst()
+                .getValue()
+                .toString(UTF_8);
     }
 }

@@ -72,7 +72,10 @@ class KeysTest {
     @Test
     void revokingLeaseDeletesKey() throws Exception {
         long lease = client.getLeaseClient().grant(60).get().getID();
-        keys.put(bytes("session"), bytes("open"), PutOption.builder().withLeaseId(lease).build())
+        keys.put(
+                        bytes("session"),
+                        bytes("open"),
+                        PutOption.builder().withLeaseId(lease).build())
                 .get();
         client.getLeaseClient().revoke(lease).get();
         assertThat(keys.get(bytes("session")).get().getKvs()).isEmpty();
@@ -85,8 +88,13 @@ class KeysTest {
         long first = keys.put(price, bytes("1")).get().getHeader().getRevision();
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
         WatchOption fromFirst = WatchOption.builder().withRevision(first).build();
-        try (Watcher watcher = client.getWatchClient().watch(price, fromFirst, response -> response.getEvents()
-                .forEach(event -> seen.add(event.getKeyValue().getValue().toString(UTF_8))))) {
+        try (Watcher watcher = client.getWatchClient()
+                .watch(
+                        price,
+                        fromFirst,
+                        response -> response.getEvents()
+                                .forEach(event ->
+                                        seen.add(event.getKeyValue().getValue().toString(UTF_8))))) {
             keys.put(price, bytes("2")).get();
             assertThat(seen.take()).isEqualTo("1");
             assertThat(seen.take()).isEqualTo("2");

@@ -89,8 +89,7 @@ final class NativeOptions {
         database.setEnv(Env.getDefault())
                 .setMaxBackgroundJobs(config.backgroundJobs())
                 .setWriteBufferManager(natives.add(new WriteBufferManager(config.memtableTotalSize(), cache)))
-                .setBytesPerSync(
-                        1L << 20) // spreads a flush's write-back instead of leaving it all to the fsync
+                .setBytesPerSync(1L << 20) // spreads a flush's write-back instead of leaving it all to the fsync
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setMaxLogFileSize(INFO_LOG_LIMIT)
                 .setKeepLogFileNum(INFO_LOGS)
@@ -134,8 +133,7 @@ final class NativeOptions {
         BlockBasedTableConfig format = new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setBlockSize(config.blockSize())
-                .setUseDeltaEncoding(
-                        false) // scans need not reassemble keys; compression removes the shared prefixes
+                .setUseDeltaEncoding(false) // scans need not reassemble keys; compression removes the shared prefixes
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true)
