@@ -19,7 +19,7 @@
   <properties>
     <!-- the etcd whose API and flags this is; the launcher prints it first -->
     <etcd.version>3.7.1</etcd.version>
-    <!-- true leaves out the cache that makes starts cheaper, which takes a few seconds to make -->
+    <!-- true leaves out the cache that makes starts cheaper, and takes about a minute to make -->
     <quoin.cache.skip>false</quoin.cache.skip>
   </properties>
 
@@ -379,6 +379,20 @@
               <executable>rmdir</executable>
               <arguments>
                 <argument>${project.build.directory}/unfinished</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- ./quoin builds again if a source is newer than this file. -->
+            <id>built</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>touch</executable>
+              <arguments>
+                <argument>${project.build.directory}/built</argument>
               </arguments>
             </configuration>
           </execution>

@@ -1,5 +1,8 @@
 package dev.quoin.tests.distribution;
 
+import java.time.Instant;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -39,8 +42,37 @@ class CheckoutIT {
         assertThat(start().errors()).isEmpty();
     }
 
-    private Outcome start() throws IOException, InterruptedException {
-        return Outcome.of(new ProcessBuilder(root.resolve("quoin").toString()));
+    @Test
+    void buildsAgainAfterASourceChangesExceptForCtl() throws Exception {
+        script("quoin", Files.readString(Path.of("../../quoin")));
+        Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
+        Path source = Files.createDirectories(root.resolve("modules/core/src/main")).resolve("Source.java");
+        Files.writeString(source, "first");
+        script("mvnw", """
+                #!/bin/sh
+                home=distribution/target/quoin-1
+                mkdir -p $home/bin $home/runtime/bin
+                echo '[INFO] Building Quoin: core 1      [5/22]'
+                for program in bin/quoin bin/quoinctl runtime/bin/java; do
+                  printf '#!/bin/sh\\necho %s %s "$@"\\n' $program "$(cat modules/core/src/main/Source.java)" >$home/$program
+                  chmod +x $home/$program
+                done
+                """);
+        Outcome first = start();
+        assertThat(first.errors()).contains("quoin: [5/22] core\n");
+        assertThat(first.output().strip()).isEqualTo("bin/quoin first");
+
+        Files.writeString(source, "second");
+        Instant built = Files.getLastModifiedTime(root.resolve("distribution/target/built")).toInstant();
+        Files.setLastModifiedTime(source, FileTime.from(built.plusSeconds(2)));
+        assertThat(start("ctl", "get", "a").output().strip()).isEqualTo("bin/quoinctl first get a");
+        assertThat(start().output().strip()).isEqualTo("bin/quoin second");
+    }
+
+    private Outcome start(String... arguments) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(root.resolve("quoin").toString());
+        builder.command().addAll(List.of(arguments));
+        return Outcome.of(builder);
     }
 
     private void script(String name, String text) throws IOException {
