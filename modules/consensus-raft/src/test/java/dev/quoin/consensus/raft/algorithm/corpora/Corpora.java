@@ -17,17 +17,11 @@ public final class Corpora {
 
     private Corpora() {}
 
-    /** The folder: as configured, or {@code shared/raft-corpora} beside the repository or one of its parents. */
+    /** Returns the directory that {@link #LOCATION} names, or nothing if it is not set. */
     public static Optional<Path> folder() {
-        String configured = System.getProperty(LOCATION, System.getenv(LOCATION));
-        if (configured != null) {
-            return Optional.of(Path.of(configured)).filter(Files::isDirectory);
-        }
-        Path start = Path.of("").toAbsolutePath();
-        return Stream.iterate(start, path -> path != null, Path::getParent)
-                .map(path -> path.resolve("shared").resolve("raft-corpora"))
-                .filter(Files::isDirectory)
-                .findFirst();
+        return Optional.ofNullable(System.getProperty(LOCATION, System.getenv(LOCATION)))
+                .filter(location -> !location.isEmpty())
+                .map(Path::of);
     }
 
     /** The files of one kind. */
