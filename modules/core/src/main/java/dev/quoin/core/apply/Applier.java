@@ -268,8 +268,15 @@ public final class Applier implements StateMachine {
 
     @Override
     public SnapshotSink beginInstall(SnapshotMeta meta) {
+        SnapshotSink sink = new IncomingSnapshot(meta, backend, this::replace, () -> installing = false);
         installing = true;
-        return new IncomingSnapshot(meta, backend, this::replace, () -> installing = false);
+        return sink;
+    }
+
+    /** A sink writes only to its own backend until it is committed. */
+    @Override
+    public boolean stagesSnapshots() {
+        return true;
     }
 
     /** Whether a snapshot is on its way into the store; any thread. */

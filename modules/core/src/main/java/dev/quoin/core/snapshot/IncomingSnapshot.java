@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot coming in: it fills a fresh backend beside the present one, and only when all of it has come and its
  * checksum is right does the fresh one take the place of the other. A crash before leaves the old state. Its first byte
- * tells whether a Quoin or an etcd has sent it. Used by one thread.
+ * tells whether a Quoin or an etcd has sent it. Used by one thread at a time.
  */
 public final class IncomingSnapshot implements SnapshotSink {
     private final SnapshotMeta meta;
@@ -20,6 +20,7 @@ public final class IncomingSnapshot implements SnapshotSink {
     private final Consumer<Runnable> install;
     private final Runnable over;
     private @Nullable ArrivingState state;
+    private boolean prepared;
     private boolean ended;
 
     /**
@@ -57,13 +58,25 @@ public final class IncomingSnapshot implements SnapshotSink {
     }
 
     @Override
-    public void commit() throws IOException {
+    public void prepare() throws IOException {
         ArrivingState arrived = state;
         if (arrived == null) {
             throw new IOException("a snapshot ends early, at byte 0");
         }
         try {
             arrived.end();
+        } catch (StorageException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        prepared = true;
+    }
+
+    @Override
+    public void commit() throws IOException {
+        if (!prepared) {
+            prepare();
+        }
+        try {
             ended = true;
             install.accept(() -> present.replace(staged));
         } catch (StorageException e) {

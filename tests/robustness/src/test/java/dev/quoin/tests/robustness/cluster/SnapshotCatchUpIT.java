@@ -147,7 +147,7 @@ class SnapshotCatchUpIT {
     }
 
     /** The index in the name of the oldest file of the log. */
-    private static long firstIndexAtLeast(Member member) {
+    static long firstIndexAtLeast(Member member) {
         try (Stream<Path> files = Files.list(member.spec().dataDir().resolve("member/wal"))) {
             return files.map(file -> SEGMENT.matcher(file.getFileName().toString()))
                     .filter(Matcher::matches)
