@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 final class NewTree {
     private static final FileTime TIME = FileTime.from(Instant.parse("2025-01-01T00:00:00Z"));
-    private static final List<String> ALWAYS = List.of("LICENSE", "bin", "conf", "deploy", "lib", "licences");
+    private static final List<String> ALWAYS = List.of("LICENSE", "NOTICE", "bin", "conf", "deploy", "lib", "licences");
 
     private static final List<Path> MADE_ANEW =
             List.of(Path.of("lib/aot"), Path.of("lib/ctl"), Path.of("licences/parts.txt"));
