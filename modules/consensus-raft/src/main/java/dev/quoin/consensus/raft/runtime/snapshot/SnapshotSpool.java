@@ -67,7 +67,9 @@ public final class SnapshotSpool {
         return new Receiver(message, encoded, arrival, fileOf(message.snapshot().index()));
     }
 
-    /** Begins the file that names a staged snapshot. It takes no parts, and is durable before the arrival is told. */
+    /**
+     * Begins the file that names a staged snapshot. It takes no parts, and is durable before the arrival is reported.
+     */
     SnapshotReceiver announce(InstallSnapshot message, byte[] encoded, Arrival arrival) throws IOException {
         return new Receiver(message, encoded, arrival, directory.resolve(ANNOUNCEMENT));
     }

@@ -63,7 +63,7 @@ public final class SnapshotStage {
         spool.removeAnnouncement();
     }
 
-    /** Begins to receive a snapshot. After its arrival is told, the caller must {@link #release} the stage. */
+    /** Begins to receive a snapshot. Once it has arrived, the caller must {@link #release} the stage. */
     public SnapshotReceiver receive(InstallSnapshot message, byte[] encoded, SnapshotSpool.Arrival arrival)
             throws IOException {
         if (!occupy()) {
