@@ -3,11 +3,11 @@ package dev.quoin.api;
 import dev.quoin.api.config.ConfigSpec;
 
 /**
- * The shape of every extension point. {@link java.util.ServiceLoader} finds a provider, which is a public class with a
- * public constructor without arguments. A provider keeps no state and costs next to nothing to make. All that takes
- * time or resources happens in the {@code open} method of the extension point, which runs for the chosen provider only.
+ * Base interface of all extension points. {@link java.util.ServiceLoader} discovers providers, so each must be a public
+ * class with a public no-argument constructor. A provider is stateless and cheap to construct. All expensive work
+ * happens in the extension point's {@code open} method, which runs only for the selected provider.
  *
- * <p>Logging: a provider and what it opens log through {@link System.Logger}.
+ * <p>Logging: a provider and the objects it opens log through {@link System.Logger}.
  *
  * <p>Thread: any thread may call the methods of this interface.
  *

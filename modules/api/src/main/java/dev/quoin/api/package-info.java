@@ -1,9 +1,9 @@
 /**
- * The common shape of all extension points: a named, described, configurable provider.
+ * The common base of all extension points: a named, described, configurable provider.
  *
- * <p>How methods of the contracts tell of what ends later: a {@code Completion} can fail, and its errors are part of
- * the contract; a {@code Consumer} or {@code Runnable} is called for what cannot; a {@code CompletionStage} is returned
- * where a default answers at once.
+ * <p>The contracts report asynchronous results in three ways. A {@code Completion} is used if the operation can fail,
+ * and its errors are part of the contract. A {@code Consumer} or {@code Runnable} is used if it cannot fail. A {@code
+ * CompletionStage} is returned if a default implementation completes immediately.
  */
 @NullMarked
 package dev.quoin.api;

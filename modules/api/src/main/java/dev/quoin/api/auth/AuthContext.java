@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The surroundings of an authentication provider.
+ * The environment of an authentication provider.
  *
- * @param host the clock, and threads for work that may take long: reading files again, looking up names, asking others
- * @param dataDirectory the member's folder, which may not exist yet; a provider puts its own files below it
- * @param clientUrls the URLs on which the node listens for clients
- * @param peerUrls the URLs on which the node listens for other members
+ * @param host the clock, and threads for slow work such as reloading files, DNS lookups and remote calls
+ * @param dataDirectory the member's data directory, which may not exist yet; a provider stores its own files under it
+ * @param clientUrls the client listen URLs
+ * @param peerUrls the peer listen URLs
  */
 public record AuthContext(Host host, Path dataDirectory, List<URI> clientUrls, List<URI> peerUrls) {
     /** Copies the lists. */

@@ -4,20 +4,19 @@ import dev.quoin.api.Provider;
 import dev.quoin.api.config.ConfigValues;
 
 /**
- * The extension point for authentication: certificates for listeners, and identities from what is presented. A provider
- * does not decide who may do what: the core does, by replicated rules. {@code docs/spi/transports.md} has the rules
- * that concern more than one method.
+ * The extension point for authentication: supplies listener certificates and maps credentials to identities. A provider
+ * does not authorize requests; the core does, using replicated rules. {@code docs/spi/transports.md} has the rules that
+ * concern more than one method.
  */
 public interface AuthProvider extends Provider {
     /**
-     * Checks the configuration, reads what it names, and is ready.
+     * Validates the configuration, loads the files it names and returns a ready authenticator.
      *
      * <p>Thread: the one that starts the node, once.
      *
      * <p>Blocks: yes, on files.
      *
-     * @throws dev.quoin.api.config.ConfigException in one line that names the file or the key, and what is wrong with
-     *     it
+     * @throws dev.quoin.api.config.ConfigException with a one-line message that names the file or key and the problem
      */
     Authenticator open(ConfigValues config, AuthContext context);
 }

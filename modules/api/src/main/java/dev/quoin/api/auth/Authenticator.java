@@ -7,34 +7,35 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Gives listeners their TLS material and connections their identity. Safe for use by any thread. */
+/** Supplies TLS material for listeners and identities for connections. Thread-safe. */
 public interface Authenticator extends AutoCloseable {
     /**
-     * Returns the present TLS material of a listener; empty for clear text. A transport asks at every handshake, so
-     * that new files take effect.
+     * Returns the current TLS material of a listener, or empty for plaintext. A transport calls this on every
+     * handshake, so that reloaded files take effect.
      *
-     * <p>Thread: any, also several at once. Blocks: never. Throws nothing.
+     * <p>Thread: any, concurrently. Blocks: never. Never throws.
      */
     Optional<TlsMaterial> tls(Listener listener);
 
     /**
-     * Returns the user who presents the credentials; {@link Identity#anonymous} for credentials that it does not
-     * recognise, however they look.
+     * Returns the user identified by the credentials, or {@link Identity#anonymous} if they are unrecognized or
+     * malformed.
      *
-     * <p>Thread: any, also several at once. Blocks: never. Throws nothing.
+     * <p>Thread: any, concurrently. Blocks: never. Never throws.
      */
     Identity identify(Credentials credentials);
 
     /**
-     * Decides about a connection whose handshake has succeeded, by where it comes from. A transport asks once for each
-     * connection that showed a certificate, and takes nothing from the connection before the answer.
+     * Admits or rejects a connection by its remote address, after a successful handshake. A transport calls this once
+     * for each connection that presented a certificate, and accepts no data from the connection until the result is
+     * known.
      *
-     * <p>Thread: any, also several at once. Blocks: never: what must look up names answers later, on a thread of its
-     * own, within 10 s.
+     * <p>Thread: any, concurrently. Blocks: never. An implementation that needs DNS lookups completes the stage later,
+     * on its own thread, within 10 s.
      *
-     * @param chain what the other side showed, its own certificate first; never empty
-     * @param remote where the connection comes from; connections over Unix domain sockets are not asked about
-     * @return why the connection is refused, in one line; empty where it may stay. The stage never fails.
+     * @param chain the remote certificate chain, leaf first; never empty
+     * @param remote the remote address; this method is not called for Unix domain sockets
+     * @return a one-line reason for rejecting the connection, or empty to admit it. The stage never fails.
      */
     default CompletionStage<Optional<String>> admit(
             Listener listener, List<X509Certificate> chain, InetAddress remote) {
@@ -42,7 +43,7 @@ public interface Authenticator extends AutoCloseable {
     }
 
     /**
-     * Ends the threads and forgets the keys.
+     * Stops the threads and discards the keys.
      *
      * <p>Thread: any, once, after the transports have closed. Blocks: until the threads have ended.
      */
@@ -51,11 +52,11 @@ public interface Authenticator extends AutoCloseable {
 
     /** The kinds of listeners. */
     enum Listener {
-        /** Clients connect here. */
+        /** The client listener. */
         CLIENT,
-        /** Other members connect here. */
+        /** The peer listener. */
         PEER,
-        /** Metrics and health are read here. */
+        /** The metrics and health listener. */
         METRICS
     }
 }

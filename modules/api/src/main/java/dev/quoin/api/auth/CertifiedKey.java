@@ -5,10 +5,10 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A private key and the certificates that vouch for it.
+ * A private key and its certificate chain.
  *
- * @param chain the certificate of the key first, then each one's issuer; never empty
- * @param key belongs to the first certificate
+ * @param chain the leaf certificate, followed by each issuer in turn; never empty
+ * @param key the private key of the leaf certificate
  */
 public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     /** Copies the list. */
@@ -19,7 +19,7 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         }
     }
 
-    /** Leaves the key out. */
+    /** Returns a description that omits the private key. */
     @Override
     public String toString() {
         return "CertifiedKey[" + chain.getFirst().getSubjectX500Principal() + "]";

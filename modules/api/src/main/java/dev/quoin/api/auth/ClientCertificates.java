@@ -1,10 +1,10 @@
 package dev.quoin.api.auth;
 
-/** The certificate that a listener asks of a client. */
+/** A listener's client certificate policy. */
 public enum ClientCertificates {
-    /** The listener asks for no certificate. */
+    /** The listener does not request a certificate. */
     NONE,
-    /** The listener asks for one. A client may show none, but one that is shown must be valid. */
+    /** The listener requests a certificate. A client may omit it, but a presented certificate must be valid. */
     OPTIONAL,
     /** A client without a valid certificate is refused. */
     REQUIRED

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The credentials of a connection or a request.
  *
- * @param listener the listener that it reached
- * @param certificates the verified chain of a client certificate, the client's own first; empty without one
- * @param token the request's {@code token} header, or else its {@code authorization} header, without the word
- *     {@code Bearer} before it; null without both
+ * @param listener the listener that accepted the connection
+ * @param certificates the verified client certificate chain, leaf first; empty if there is none
+ * @param token the request's {@code token} header, or else its {@code authorization} header, without the {@code Bearer}
+ *     prefix; null if both are absent
  */
 public record Credentials(
         Authenticator.Listener listener,
@@ -18,14 +18,14 @@ public record Credentials(
         @Nullable String token) {
     private static final String BEARER = "Bearer ";
 
-    /** Takes the word {@code Bearer} off the token. */
+    /** Strips the {@code Bearer} prefix from the token. */
     public Credentials {
         token = token == null ? null : bare(token);
     }
 
     /**
-     * Returns a token as its user got it: without the word {@code Bearer} that clients of HTTP put before it, in
-     * whatever case. What has another word before it stays as it is.
+     * Strips the case-insensitive {@code Bearer} prefix that HTTP clients add to a token. A value with any other prefix
+     * is returned unchanged.
      */
     public static String bare(String header) {
         return header.regionMatches(true, 0, BEARER, 0, BEARER.length())

@@ -1,22 +1,22 @@
 package dev.quoin.api.auth;
 
 /**
- * The user who asks, as far as the connection and the request tell.
+ * The caller's identity, as derived from the connection and the request.
  *
- * @param name the user's name; empty for {@link #anonymous}
- * @param method the means by which the user was recognised: {@link #CERTIFICATE} for the connection's certificate, and
- *     anything else, such as {@link #TOKEN}, for the request's token. A request with a token is never taken for one of
- *     its certificate's user.
+ * @param name the user name; empty for {@link #anonymous}
+ * @param method the authentication method: {@link #CERTIFICATE} for the connection's certificate, and any other value,
+ *     such as {@link #TOKEN}, for the request's token. A request with a token is never attributed to the certificate's
+ *     user.
  */
 public record Identity(String name, String method) {
-    /** The method of a user whom the certificate of the connection names. */
+    /** The method for a user identified by the connection's certificate. */
     public static final String CERTIFICATE = "certificate";
-    /** The usual method of a user whom the token of the request names. */
+    /** The usual method for a user identified by the request's token. */
     public static final String TOKEN = "token";
 
     private static final Identity ANONYMOUS = new Identity("", "none");
 
-    /** Returns the identity of somebody who was not recognised. */
+    /** Returns the identity of an unrecognized caller. */
     public static Identity anonymous() {
         return ANONYMOUS;
     }

@@ -6,17 +6,17 @@ import java.util.List;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The TLS material of a listener, and of a member that dials one. Immutable: a change is new material.
+ * The TLS material of a listener and of a member that dials one. Immutable: a change creates a new instance.
  *
- * @param own shown to those who connect
- * @param dialling shown by this member where it dials another; often the same
- * @param certificates what is wanted of those who connect
- * @param clients judges the certificates of those who connect: its {@code checkClientTrusted} is called during the
- *     handshake, must not block, and says in one line why it refuses
- * @param servers judges those who are dialled, their host name included, in {@code checkServerTrusted} with the
- *     connection; the same rules
- * @param rules versions and cipher suites
- * @param version grows by one whenever the material of this listener changes. TLS sessions MUST NOT be resumed across
+ * @param own the key presented on incoming connections
+ * @param dialling the key presented when this member dials another; often the same as {@code own}
+ * @param certificates the client certificate policy
+ * @param clients verifies client certificates. Its {@code checkClientTrusted} is called during the handshake, must not
+ *     block, and gives a one-line reason for a rejection.
+ * @param servers verifies dialed servers, including the host name, in the {@code checkServerTrusted} overload that
+ *     takes the connection; the rules for {@code clients} apply
+ * @param rules the TLS versions and cipher suites
+ * @param version incremented whenever this listener's material changes. TLS sessions MUST NOT be resumed across
  *     versions.
  */
 public record TlsMaterial(
@@ -28,9 +28,9 @@ public record TlsMaterial(
         TlsRules rules,
         long version) {
     /**
-     * Makes material with one key for both sides, and the same authorities for both.
+     * Creates material that uses the same key and the same CAs for incoming and outgoing connections.
      *
-     * @param trusted the authorities; empty for the system's
+     * @param trusted the CA certificates; empty to use the system's
      */
     public static TlsMaterial of(
             CertifiedKey own, List<X509Certificate> trusted, ClientCertificates certificates, long version) {
@@ -38,12 +38,12 @@ public record TlsMaterial(
         return new TlsMaterial(own, own, certificates, trust, trust, TlsRules.DEFAULT, version);
     }
 
-    /** Returns the certificates that a client sees, the listener's own first. */
+    /** Returns the certificate chain presented to clients, leaf first. */
     public List<X509Certificate> certificateChain() {
         return own.chain();
     }
 
-    /** Returns the key of the certificate that a client sees. */
+    /** Returns the private key of the certificate presented to clients. */
     public PrivateKey key() {
         return own.key();
     }

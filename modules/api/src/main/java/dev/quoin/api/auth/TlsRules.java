@@ -3,13 +3,13 @@ package dev.quoin.api.auth;
 import java.util.List;
 
 /**
- * The rules by which a listener, or a member that dials one, speaks TLS.
+ * The TLS versions and cipher suites of a listener, or of a member that dials one.
  *
- * @param least the oldest version that is accepted
- * @param most the newest
- * @param cipherSuites for TLS 1.2, by the names that IANA and the JDK have for them; those of TLS 1.3 cannot be chosen.
- *     Empty for the transport's own choice. A transport leaves out what it has not got, and refuses to start where
- *     nothing is left.
+ * @param least the minimum TLS version
+ * @param most the maximum TLS version
+ * @param cipherSuites the TLS 1.2 cipher suites, by their IANA and JDK names; TLS 1.3 suites are not configurable.
+ *     Empty selects the transport's defaults. A transport skips unsupported suites, and refuses to start if none
+ *     remain.
  */
 public record TlsRules(TlsVersion least, TlsVersion most, List<String> cipherSuites) {
     /** TLS 1.2 and later, with the cipher suites that the transport chooses. */

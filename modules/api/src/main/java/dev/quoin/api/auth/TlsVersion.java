@@ -1,6 +1,6 @@
 package dev.quoin.api.auth;
 
-/** A version of TLS that listeners may speak, the older first. */
+/** The TLS versions that listeners support, oldest first. */
 public enum TlsVersion {
     /** TLS 1.2, of 2008. */
     TLS_1_2("TLSv1.2"),
@@ -13,7 +13,7 @@ public enum TlsVersion {
         this.protocol = protocol;
     }
 
-    /** Returns the name that the JDK has for this version. */
+    /** Returns the JDK's protocol name for this version. */
     public String protocol() {
         return protocol;
     }

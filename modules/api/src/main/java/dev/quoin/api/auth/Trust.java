@@ -11,18 +11,19 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trust as the JDK judges it: the chain, its times, what its certificates may be used for, and for those who are
- * dialled the host name.
+ * Creates trust managers that use the JDK's validation: the chain, validity periods, key usage and, for dialed servers,
+ * the host name.
  */
 public final class Trust {
     private Trust() {}
 
     /**
-     * Trusts what some authorities vouch for. Their own times are not looked at: leave out who has expired.
+     * Returns a trust manager for the given CAs. Their own validity periods are not checked, so the caller must omit
+     * expired CAs.
      *
      * <p>Thread: any. Blocks: no.
      *
-     * @throws IllegalArgumentException without authorities
+     * @throws IllegalArgumentException if the list is empty
      */
     public static X509ExtendedTrustManager in(List<X509Certificate> authorities) {
         if (authorities.isEmpty()) {
@@ -41,9 +42,9 @@ public final class Trust {
     }
 
     /**
-     * Trusts what the authorities of this Java vouch for.
+     * Returns a trust manager for the JDK's default CAs.
      *
-     * <p>Thread: any. Blocks: on the file that holds them.
+     * <p>Thread: any. Blocks: while reading the trust store.
      */
     public static X509ExtendedTrustManager system() {
         try {

@@ -1,4 +1,4 @@
-/** Authentication: TLS material for listeners, and identities from what a connection presents. */
+/** Authentication: TLS material for listeners, and identities derived from credentials. */
 @NullMarked
 package dev.quoin.api.auth;
 

@@ -1,13 +1,13 @@
 package dev.quoin.api.config;
 
 /**
- * The failure of a configuration that cannot be used. The message is one line that names the key and the value. It is
- * shown to the operator as it is.
+ * Thrown if the configuration is invalid. The message is one line that names the key and the value, and is shown to the
+ * operator verbatim.
  */
 public final class ConfigException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Makes a failure with the line to show. */
+    /** Creates an exception with the one-line message to show. */
     public ConfigException(String message) {
         super(message);
     }

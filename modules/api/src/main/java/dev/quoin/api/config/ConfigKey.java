@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
  * One configuration key.
  *
  * @param name lower-case words joined by dashes; the flag is {@code --name}, the YAML key {@code name}, the variable
- *     {@code NAME} with underscores behind the prefix
+ *     {@code NAME} with underscores after the prefix
  * @param type the type of the value
  * @param defaultText the default in the form a user would write it, or {@code null} when the key has no value unless
  *     given
  * @param description one sentence for {@code --help}
  * @param choices the words allowed for {@link ConfigType#CHOICE}, else empty
- * @param range the bounds of a number, a size or a duration; without bounds for all other types
+ * @param range the bounds of a number, a size or a duration; unbounded for all other types
  * @param secret true when the value must not be logged or printed
  * @param bare true when the flag of a provider's key is the name alone, without the provider's name before it, because
- *     users know the flag by that name from etcd. A bare key that is given chooses the provider of authentication or of
- *     pages that declares it.
+ *     users know the flag by that name from etcd. Setting a bare key selects the authentication or pages provider that
+ *     declares it.
  * @param share the share of the node's memory that is the default of a size, or {@code null} when the default is fixed
  */
 public record ConfigKey(
@@ -53,7 +53,7 @@ public record ConfigKey(
         }
     }
 
-    /** Makes a key whose default does not depend on the node's memory. */
+    /** Creates a key whose default does not depend on the node's memory. */
     public ConfigKey(
             String name,
             ConfigType type,
@@ -67,7 +67,7 @@ public record ConfigKey(
     }
 
     /**
-     * Returns this key with the default that its share of the node's memory gives.
+     * Returns this key with the default derived from its share of the node's memory.
      *
      * @param sizes the size of each part, in bytes
      */
@@ -82,7 +82,7 @@ public record ConfigKey(
                 : new ConfigKey(name, type, ConfigType.bytes(size), description, choices, range, secret, bare, share);
     }
 
-    /** Words of lower-case letters and digits, joined by dashes. */
+    /** Returns true if the name consists of lower-case alphanumeric words joined by dashes. */
     private static boolean isWellFormed(String name) {
         char before = '-';
         for (int i = 0; i < name.length(); i++) {
@@ -97,7 +97,7 @@ public record ConfigKey(
     }
 
     /**
-     * Reads a value of this key.
+     * Parses a value of this key.
      *
      * @param flag the name of the flag for messages, without dashes
      * @throws ConfigException naming the flag, the text and what was expected

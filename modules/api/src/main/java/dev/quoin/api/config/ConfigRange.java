@@ -12,27 +12,26 @@ import org.jspecify.annotations.Nullable;
 public record ConfigRange(@Nullable String least, @Nullable String most) {
     private static final ConfigRange ANY = new ConfigRange(null, null);
 
-    /** Returns the range without bounds. */
+    /** Returns the unbounded range. */
     public static ConfigRange any() {
         return ANY;
     }
 
-    /** Returns the range from a smallest value on. */
+    /** Returns a range with only a minimum. */
     public static ConfigRange atLeast(String least) {
         return new ConfigRange(least, null);
     }
 
-    /** Returns the range up to a greatest value. */
+    /** Returns a range with only a maximum. */
     public static ConfigRange atMost(String most) {
         return new ConfigRange(null, most);
     }
 
-    /** Returns the range from a smallest to a greatest value. */
+    /** Returns a range with a minimum and a maximum. */
     public static ConfigRange between(String least, String most) {
         return new ConfigRange(least, most);
     }
 
-    /** Whether there is a bound. */
     boolean isBounded() {
         return least != null || most != null;
     }
@@ -45,7 +44,7 @@ public record ConfigRange(@Nullable String least, @Nullable String most) {
         return most == null ? "at least " + least : least + " to " + most;
     }
 
-    /** Checks a value that was read as the type. */
+    /** Checks that a parsed value is within the bounds. */
     void check(ConfigType type, String flag, String text, Object value) {
         if (least != null && compare(value, type.parse(flag, least, List.of())) < 0) {
             throw invalid(flag, text, "must be at least " + least);
@@ -55,7 +54,7 @@ public record ConfigRange(@Nullable String least, @Nullable String most) {
         }
     }
 
-    /** The size within the bounds that is nearest to this one. */
+    /** Clamps a size to the bounds. */
     long clamp(ConfigType type, long size) {
         long atLeast = least == null ? size : Math.max(size, (Long) type.parse("", least, List.of()));
         return most == null ? atLeast : Math.min(atLeast, (Long) type.parse("", most, List.of()));
@@ -65,7 +64,7 @@ public record ConfigRange(@Nullable String least, @Nullable String most) {
         return new ConfigException("invalid value \"" + text + "\" for --" + flag + ": " + why);
     }
 
-    /** Both are of the class that the type reads. */
+    /** Compares two values that were parsed by the same type. */
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static int compare(Object a, Object b) {
         return ((Comparable) a).compareTo(b);

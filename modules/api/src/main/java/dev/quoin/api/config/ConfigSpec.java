@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration keys of one provider or of the node itself, in the order in which {@code --help} shows them. Flags,
- * {@code QUOIN_} and {@code ETCD_} variables, YAML keys and {@code --help} are all made from it; nothing else knows a
- * key.
+ * {@code QUOIN_} and {@code ETCD_} variables, YAML keys and {@code --help} are all derived from the spec; keys are
+ * declared nowhere else.
  *
- * <p>Immutable, and safe for use by any thread.
+ * <p>Immutable and thread-safe.
  */
 public final class ConfigSpec {
     private static final ConfigSpec NONE = new ConfigSpec(Map.of());
@@ -30,7 +30,7 @@ public final class ConfigSpec {
         return NONE;
     }
 
-    /** Starts a spec. */
+    /** Returns a new builder. */
     public static Builder builder() {
         return new Builder();
     }
@@ -46,7 +46,8 @@ public final class ConfigSpec {
     }
 
     /**
-     * Reads texts into typed values, with the defaults of the keys that are not given. Messages call a key by its name.
+     * Parses strings into typed values and applies defaults for missing keys. Error messages refer to a key by its
+     * name.
      *
      * @throws ConfigException for an unknown key, a text that its type does not accept, or a value out of its range
      */
@@ -55,9 +56,9 @@ public final class ConfigSpec {
     }
 
     /**
-     * Reads texts into typed values, as the other {@code read}, for keys that an operator knows by other names.
+     * Parses strings like the other {@code read}, for keys whose flags have different names.
      *
-     * @param flags gives the name of the flag, without dashes, by which messages call a key
+     * @param flags maps a key to the flag name, without dashes, that error messages use
      */
     public ConfigValues read(Map<String, String> texts, UnaryOperator<String> flags) {
         Map<String, Object> values = new LinkedHashMap<>();
@@ -76,7 +77,7 @@ public final class ConfigSpec {
     }
 
     /**
-     * Returns the same keys with the defaults that a node's memory gives those that declare a share of it.
+     * Returns a copy in which each key that declares a memory share has its default derived from the node's memory.
      *
      * @param sizes the size of each part of the memory, in bytes
      */
@@ -86,7 +87,7 @@ public final class ConfigSpec {
         return new ConfigSpec(sized);
     }
 
-    /** Collects keys. For one thread. */
+    /** Collects keys. Not thread-safe. */
     public static final class Builder {
         private final Map<String, ConfigKey> keys = new LinkedHashMap<>();
 
@@ -123,7 +124,7 @@ public final class ConfigSpec {
         /**
          * Adds a size whose default is a share of the node's memory.
          *
-         * @param defaultText the default where the node has no budget, and with the usual one
+         * @param defaultText the default if the node has no memory budget, or the standard budget
          */
         public Builder size(String name, MemoryShare share, String defaultText, String description, ConfigRange range) {
             return add(new ConfigKey(
@@ -133,7 +134,7 @@ public final class ConfigSpec {
         /**
          * Adds a size whose default is a share of the node's memory.
          *
-         * @param defaultText the default where the node has no budget, and with the usual one
+         * @param defaultText the default if the node has no memory budget, or the standard budget
          */
         public Builder size(
                 String name,
@@ -150,7 +151,7 @@ public final class ConfigSpec {
             return add(new ConfigKey(name, type, null, description, List.of(), ConfigRange.any(), true, false));
         }
 
-        /** Adds a key whose value is one of some words. */
+        /** Adds a key whose value is one of the given choices. */
         public Builder choice(String name, String defaultText, List<String> choices, String description) {
             return add(new ConfigKey(
                     name, ConfigType.CHOICE, defaultText, description, choices, ConfigRange.any(), false, false));

@@ -7,9 +7,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The types of configuration values. A type reads the text of a value, and all types report errors in the same form.
- */
+/** The types of configuration values. Each type parses a value's text, and all report errors in the same format. */
 public enum ConfigType {
     /** Any text; the value is a {@link String}. */
     TEXT {
@@ -45,7 +43,7 @@ public enum ConfigType {
             return Double.parseDouble(text);
         }
     },
-    /** A number of bytes, with an optional unit of 1024: {@code 64KiB}, {@code 2GiB}; the value is a {@link Long}. */
+    /** A number of bytes, with an optional binary unit: {@code 64KiB}, {@code 2GiB}; the value is a {@link Long}. */
     BYTES {
         @Override
         Object read(String text, List<String> choices) {
@@ -58,7 +56,7 @@ public enum ConfigType {
         }
     },
     /**
-     * A duration as Go writes it, {@code 1m30s}, {@code 100ms}; {@code 0} alone is allowed. The value is a
+     * A duration in Go's notation, such as {@code 1m30s}, {@code 100ms}; {@code 0} alone is allowed. The value is a
      * {@link Duration}.
      */
     DURATION {
@@ -67,7 +65,7 @@ public enum ConfigType {
             return GoDuration.parse(text);
         }
     },
-    /** Texts joined by commas, without empty ones; the value is a {@code List<String>}. */
+    /** A comma-separated list, with empty items dropped; the value is a {@code List<String>}. */
     LIST {
         @Override
         Object read(String text, List<String> choices) {
@@ -93,7 +91,7 @@ public enum ConfigType {
 
     private static final long ROUGH = 16;
 
-    /** Returns a number of bytes as a user would write it; what is less than a sixteenth of it may get lost. */
+    /** Formats a byte count as a user would write it, rounding down by less than 1/16. */
     public static String bytes(long bytes) {
         int unit = 0;
         long number = bytes;
@@ -107,7 +105,7 @@ public enum ConfigType {
     abstract Object read(String text, List<String> choices);
 
     /**
-     * Reads a value.
+     * Parses a value.
      *
      * @throws ConfigException naming the key, the text and what was expected
      */

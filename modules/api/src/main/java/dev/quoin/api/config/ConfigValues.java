@@ -9,10 +9,10 @@ import java.util.Set;
 /**
  * The values that were read with a {@link ConfigSpec}.
  *
- * <p>Immutable, and safe for use by any thread.
+ * <p>Immutable and thread-safe.
  *
- * <p>Errors: every method throws {@link IllegalArgumentException} for a key that the spec does not declare, and
- * {@link ClassCastException} for a key of another type, because both are mistakes of the programmer.
+ * <p>Errors: every method throws {@link IllegalArgumentException} for a key that the spec does not declare, and {@link
+ * ClassCastException} for a key of another type, because both are programming errors.
  */
 public final class ConfigValues {
     private final ConfigSpec spec;
@@ -30,7 +30,7 @@ public final class ConfigValues {
         return spec;
     }
 
-    /** Returns true when the operator set this key, and false when the default stands. */
+    /** Returns true if the operator set this key, and false if the default applies. */
     public boolean isGiven(String key) {
         return given.contains(key);
     }

@@ -3,9 +3,9 @@ package dev.quoin.api.config;
 import java.time.Duration;
 
 /**
- * Reads durations in the notation of Go, which etcd's flags use: a sequence of decimal numbers, each with a unit. Every
- * start reads dozens of them. It does so without regular expressions and {@link java.math.BigDecimal}, which cost a
- * start 30 ms to initialise.
+ * Parses durations in Go's notation, which etcd's flags use: a sequence of decimal numbers, each with a unit. Startup
+ * parses dozens of them, so this class avoids regular expressions and {@link java.math.BigDecimal}, which take 30 ms to
+ * initialize.
  */
 final class GoDuration {
     private final String text;
@@ -16,10 +16,10 @@ final class GoDuration {
     }
 
     /**
-     * Reads a duration.
+     * Parses a duration.
      *
-     * @throws IllegalArgumentException when the text is none
-     * @throws ArithmeticException when it is longer than 292 years
+     * @throws IllegalArgumentException if the text is not a duration
+     * @throws ArithmeticException if the duration exceeds 292 years
      */
     static Duration parse(String text) {
         boolean negative = text.startsWith("-");
@@ -38,7 +38,7 @@ final class GoDuration {
         return Duration.ofNanos(negative ? -nanos : nanos);
     }
 
-    /** A number with its unit, in nanoseconds. */
+    /** Parses one number and its unit, and returns nanoseconds. */
     private long part() {
         int begin = at;
         long whole = 0;

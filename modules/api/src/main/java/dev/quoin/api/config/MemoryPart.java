@@ -2,12 +2,12 @@ package dev.quoin.api.config;
 
 /** The parts of a node's memory whose sizes follow from its memory budget. */
 public enum MemoryPart {
-    /** The heap of the virtual machine. */
+    /** The JVM heap. */
     HEAP,
-    /** The storage backend's memory outside the heap. */
+    /** The storage backend's off-heap memory. */
     STORE,
-    /** Messages on their way, outside the heap. */
+    /** Off-heap memory for messages in flight. */
     MESSAGES,
-    /** Large answers until they have left, outside the heap. */
+    /** Off-heap memory for large responses until they are sent. */
     ANSWERS
 }

@@ -1,12 +1,11 @@
 package dev.quoin.api.config;
 
 /**
- * The share of a part of the node's memory that is a key's default.
+ * A key's default, expressed as a share of one part of the node's memory.
  *
- * @param part which part
- * @param divisor the key's default is the part's size divided by this
- * @param grows whether the default follows a large budget beyond the text that the key declares; otherwise it only
- *     shrinks with a small one
+ * @param part the memory part
+ * @param divisor the default is the part's size divided by this value
+ * @param grows true if a large budget can raise the default above the declared one; otherwise it can only shrink
  */
 public record MemoryShare(MemoryPart part, int divisor, boolean grows) {
     /** Checks the divisor. */
@@ -16,12 +15,12 @@ public record MemoryShare(MemoryPart part, int divisor, boolean grows) {
         }
     }
 
-    /** A share that shrinks with a small budget, and does not grow with a large one. */
+    /** Returns a share that shrinks with a small budget but never exceeds the declared default. */
     public static MemoryShare atMostDefault(MemoryPart part, int divisor) {
         return new MemoryShare(part, divisor, false);
     }
 
-    /** A share that follows every budget. */
+    /** Returns a share that grows and shrinks with the budget. */
     public static MemoryShare of(MemoryPart part, int divisor) {
         return new MemoryShare(part, divisor, true);
     }

@@ -1,4 +1,4 @@
-/** Typed configuration. A provider declares its keys once; flags, variables, YAML and help are made from them. */
+/** Typed configuration. A provider declares its keys once; flags, variables, YAML and help are derived from them. */
 @NullMarked
 package dev.quoin.api.config;
 

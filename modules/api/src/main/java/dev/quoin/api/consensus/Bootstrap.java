@@ -4,15 +4,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The beginning of a log.
+ * Describes how a log is initialized.
  *
  * @param initialMembers the members of a new cluster: one {@link MemberChange.Kind#ADD_VOTER} for each, in the same
- *     order on all members. These become the first entries of every member's log. The list is empty for a member that
- *     joins a cluster, because it learns everything from the others. It is ignored when a log exists.
- * @param alone null as a rule. Otherwise an existing log goes on as that of a cluster of one
- *     ({@code --force-new-cluster}): with all its entries, because any of them may have been acknowledged, and with the
- *     removal of all other members. If this member is a learner it is promoted; if it is no member it is added with
- *     this change.
+ *     order on all members. These become the first entries of every member's log. The list is empty for a joining
+ *     member, which learns everything from its peers. It is ignored if a log exists.
+ * @param alone normally null. Otherwise an existing log continues as a single-member cluster ({@code
+ *     --force-new-cluster}): all entries are kept, because any of them may have been acknowledged, and all other
+ *     members are removed. If this member is a learner, it is promoted; if it is not a member, it is added with this
+ *     change.
  */
 public record Bootstrap(
         List<MemberChange> initialMembers, @Nullable MemberChange alone) {
@@ -21,7 +21,7 @@ public record Bootstrap(
         initialMembers = List.copyOf(initialMembers);
     }
 
-    /** Begins an empty log, or lets an existing one go on as it is. */
+    /** Creates a bootstrap that initializes an empty log and leaves an existing one unchanged. */
     public Bootstrap(List<MemberChange> initialMembers) {
         this(initialMembers, null);
     }

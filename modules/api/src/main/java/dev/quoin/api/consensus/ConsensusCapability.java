@@ -1,25 +1,23 @@
 package dev.quoin.api.consensus;
 
 /**
- * An extra that a consensus engine may offer beyond the contract. An engine over a log with fixed members, or over a
- * shared log in which nobody is elected, declines what does not fit it.
+ * An optional feature of a consensus engine. An engine with fixed membership, or one that uses a shared log without
+ * elections, omits the features that do not apply.
  */
 public enum ConsensusCapability {
-    /**
-     * {@link ConsensusNode#change} changes the membership. Without this the initial members are the members for ever.
-     */
+    /** {@link ConsensusNode#change} changes the membership. Without this capability the membership is fixed. */
     MEMBER_CHANGES,
-    /** {@link ConsensusNode#transferLeader} hands leadership over. */
+    /** {@link ConsensusNode#transferLeader} transfers leadership. */
     LEADER_TRANSFER,
-    /** {@link Bootstrap#alone} makes a member go on as the only one of its cluster. */
+    /** {@link Bootstrap#alone} restarts a member as a single-member cluster. */
     GOING_ON_ALONE,
-    /** {@link ConsensusProvider#openLog} shows a log. */
+    /** {@link ConsensusProvider#openLog} opens a log for inspection. */
     LOG_VIEW,
-    /** {@link ConsensusProvider#createLog} begins a log behind a state that comes from elsewhere. */
+    /** {@link ConsensusProvider#createLog} creates a log that follows an imported state. */
     LOG_SEED,
     /**
-     * Somebody else keeps the log, so that the member's folder holds no commands. Where the disk wants files to be
-     * sealed, such an engine seals what it hands over too, or refuses to open.
+     * An external service stores the log, so the member's directory holds no commands. If the disk requires encryption,
+     * such an engine must also encrypt the data that it sends to the service, or refuse to open.
      */
     LOG_ELSEWHERE
 }

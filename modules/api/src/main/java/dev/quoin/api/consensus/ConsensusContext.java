@@ -6,17 +6,16 @@ import dev.quoin.api.peer.PeerTransport;
 import java.nio.file.Path;
 
 /**
- * The surroundings of a consensus engine.
+ * The environment of a consensus engine.
  *
  * @param host clock, threads, timers, randomness and disk; the engine uses no others
- * @param directory a folder for the engine's log, which exists
- * @param identity the cluster and the id of this member
- * @param bootstrap how an empty log begins, or how an existing one is made to go on
+ * @param directory an existing directory for the engine's log
+ * @param identity the cluster ID and member ID
+ * @param bootstrap how to initialize an empty log or continue an existing one
  * @param stateMachine applies the committed entries
- * @param peers the links to the other members. The engine starts them in {@link ConsensusNode#start} and closes them in
- *     {@link ConsensusNode#close}. An engine that sends no messages of its own starts them too, because questions
- *     between members arrive there. The core, and not the engine, says with {@code setPeer} and {@code removePeer}
- *     where members are.
+ * @param peers the peer transport. The engine starts it in {@link ConsensusNode#start} and closes it in {@link
+ *     ConsensusNode#close}. An engine that sends no messages of its own also starts it, because it receives peer RPCs.
+ *     The core, not the engine, maintains peer addresses with {@code setPeer} and {@code removePeer}.
  */
 public record ConsensusContext(
         Host host,

@@ -13,8 +13,8 @@ import java.util.Set;
 /** The extension point for consensus engines. */
 public interface ConsensusProvider extends Provider {
     /**
-     * Returns the extras that this engine has. The conformance kit tests each of them, and the refusal of those that
-     * are missing.
+     * Returns this engine's optional features. The conformance kit tests each of them, and checks that the others are
+     * rejected.
      */
     Set<ConsensusCapability> capabilities();
 
@@ -25,8 +25,8 @@ public interface ConsensusProvider extends Provider {
      *
      * <p>Blocks: while the log is read.
      *
-     * @throws ClusterException {@code CORRUPT}, naming the place, when the log is damaged beyond its tail, belongs to
-     *     another member or cluster, or does not reach what the state machine has applied; {@code IO} when it cannot be
+     * @throws ClusterException {@code CORRUPT}, naming the location, if the log is damaged beyond its tail, belongs to
+     *     another member or cluster, or does not reach the state machine's applied index; {@code IO} when it cannot be
      *     read; {@code UNSUPPORTED} for {@link Bootstrap#alone} without {@link ConsensusCapability#GOING_ON_ALONE}
      * @throws ConfigException naming the key and the value, when a value cannot be used
      */
@@ -34,26 +34,26 @@ public interface ConsensusProvider extends Provider {
 
     /**
      * Opens a member whose log is a {@link SharedLog}. It is called in place of {@link #open(ConfigValues,
-     * ConsensusContext)} when the operator has chosen a log with {@code --log}, and has the same rules.
+     * ConsensusContext)} if the operator has selected a log with {@code --log}, and has the same rules.
      *
-     * @param log is closed by the engine in {@link ConsensusNode#close}, and by the caller when this throws
-     * @throws ConfigException in an engine that has no use for one, which is the default
+     * @param log is closed by the engine in {@link ConsensusNode#close}, and by the caller if this method throws
+     * @throws ConfigException if the engine does not support shared logs, which is the default
      */
     default ConsensusNode open(ConfigValues config, ConsensusContext context, SharedLog log) {
         throw new ConfigException("--log would have no effect: the consensus engine " + name() + " brings its own log");
     }
 
     /**
-     * Opens a log to look at it, whoever it belongs to. The member may be running: this takes no lock and changes
+     * Opens a log for inspection, regardless of its owner. The member may be running: this takes no lock and changes
      * nothing.
      *
      * <p>Thread: any.
      *
      * <p>Blocks: while the log is read.
      *
-     * @param directory the folder in which the engine keeps the log
-     * @throws ClusterException {@code IO} when there is no log, or it cannot be read; beside a running member the
-     *     latter may pass
+     * @param directory the engine's log directory
+     * @throws ClusterException {@code IO} when there is no log, or it cannot be read; a read error may be transient if
+     *     the member is running
      * @throws UnsupportedOperationException without {@link ConsensusCapability#LOG_VIEW}, which is the default
      */
     default LogReader openLog(Disk disk, Path directory) {
@@ -61,7 +61,7 @@ public interface ConsensusProvider extends Provider {
     }
 
     /**
-     * Makes the log of a member whose state comes from elsewhere. {@link #open} then goes on from there.
+     * Creates the log of a member whose state was imported. {@link #open} then continues from there.
      *
      * <p>Thread: any.
      *
@@ -69,8 +69,8 @@ public interface ConsensusProvider extends Provider {
      *
      * <p>Durability: the whole log is durable on return.
      *
-     * @param directory a folder for the engine's log, which exists and is empty
-     * @throws ClusterException {@code CORRUPT} when the seed's entries leave a gap; {@code IO} when the disk refuses
+     * @param directory an existing, empty directory for the engine's log
+     * @throws ClusterException {@code CORRUPT} when the seed's entries leave a gap; {@code IO} on a disk error
      * @throws UnsupportedOperationException without {@link ConsensusCapability#LOG_SEED}, which is the default
      */
     default void createLog(Disk disk, Path directory, MemberIdentity identity, LogSeed seed) {

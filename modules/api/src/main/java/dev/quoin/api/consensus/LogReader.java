@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A member's log as it was at one moment, opened by {@link ConsensusProvider#openLog}. The member may be running, and
+ * A point-in-time view of a member's log, opened by {@link ConsensusProvider#openLog}. The member may be running, and
  * is not disturbed.
  *
  * <p>Thread: one thread uses a reader.
@@ -13,10 +13,10 @@ import java.util.function.Consumer;
  * <p>Blocks: while the log is read.
  */
 public interface LogReader extends AutoCloseable {
-    /** Returns the last index that the log itself says is committed. More entries may be. */
+    /** Returns the commit index recorded in the log. Later entries may also be committed. */
     long commitIndex();
 
-    /** Returns the latest term that the log knows of; 0 in an engine without terms. */
+    /** Returns the latest term recorded in the log; 0 in an engine without terms. */
     long term();
 
     /**
@@ -25,17 +25,16 @@ public interface LogReader extends AutoCloseable {
     long vote();
 
     /**
-     * Visits the entries in the order of their indexes, from the first that the log still holds to the last, or to the
-     * last before the damage. Entries that a later one overrode are left out. Commands come byte for byte as they were
-     * proposed.
+     * Visits the entries in index order, from the first that the log still holds to the last, or to the last before the
+     * damage. Overwritten entries are skipped. Commands are returned byte for byte as they were proposed.
      *
      * @throws ClusterException {@code CORRUPT} or {@code IO} for an entry that cannot be read any more
      */
     void forEach(Consumer<LoggedEntry> visitor);
 
     /**
-     * Returns the damage of the log, naming the file and the place. Beside a running member it may be a write that is
-     * just under way; it is gone when the log is opened again.
+     * Returns the corruption found in the log, if any, with its file and position. If the member is running, this may
+     * be a write in progress, which is no longer reported after the log is reopened.
      */
     Optional<ClusterException> damage();
 

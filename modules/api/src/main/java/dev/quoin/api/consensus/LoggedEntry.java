@@ -3,22 +3,22 @@ package dev.quoin.api.consensus;
 import java.util.List;
 
 /**
- * An entry as it lies in a log, committed or not.
+ * An entry as stored in a log, committed or not.
  *
- * @param index the entry's place in the log
+ * @param index the log index
  * @param term the term in which the entry was proposed; 0 in an engine without terms
- * @param kind what the entry holds
- * @param changes the changes of members, in order, each with its context; empty for a command, and for the end of a
- *     joint change
- * @param data for a command the bytes as they were proposed, empty for an entry that a new leader begins its term with;
- *     for changes of members the engine's own bytes, which mean nothing to others. Nobody ever changes the array.
+ * @param kind the entry type
+ * @param changes the membership changes, in order, each with its context; empty for a command and for the entry that
+ *     leaves a joint configuration
+ * @param data for a command, the proposed bytes, which are empty for a new leader's no-op entry; for membership
+ *     changes, opaque engine-specific bytes. The array must not be modified.
  */
 public record LoggedEntry(long index, long term, Kind kind, List<MemberChange> changes, byte[] data) {
     /** The kinds of entries. */
     public enum Kind {
         /** A command. */
         COMMAND,
-        /** Changes of members. */
+        /** Membership changes. */
         MEMBER_CHANGES
     }
 

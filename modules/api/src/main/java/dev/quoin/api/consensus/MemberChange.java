@@ -1,16 +1,16 @@
 package dev.quoin.api.consensus;
 
 /**
- * A change of one member.
+ * A membership change that affects one member.
  *
  * @param kind the kind of change
- * @param memberId the member that it concerns
- * @param context bytes that mean nothing to the engine; every state machine gets them with the change
+ * @param memberId the affected member
+ * @param context bytes that are opaque to the engine; every state machine receives them with the change
  */
 public record MemberChange(Kind kind, long memberId, byte[] context) {
     /** The kinds of change. */
     public enum Kind {
-        /** Adds a voter. With an empty context, makes a learner a voter. */
+        /** Adds a voter. With an empty context, promotes a learner. */
         ADD_VOTER,
         /** Adds a member without a vote. */
         ADD_LEARNER,

@@ -1,7 +1,7 @@
 package dev.quoin.api.consensus;
 
 /**
- * The place of a snapshot in the log.
+ * The log position of a snapshot.
  *
  * @param index the last entry whose effects the snapshot holds
  * @param term the term of that entry

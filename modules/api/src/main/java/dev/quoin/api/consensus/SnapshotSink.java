@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Takes a snapshot in. A restart finds the old state until {@link #commit} returns, and the new one afterwards.
+ * Receives and installs a snapshot. A restart finds the old state until {@link #commit} returns, and the new one
+ * afterwards.
  *
  * <p>Thread: the engine's apply thread, which applies nothing meanwhile, unless {@link StateMachine#stagesSnapshots}.
  *
@@ -12,30 +13,29 @@ import java.nio.ByteBuffer;
  */
 public interface SnapshotSink {
     /**
-     * Takes the bytes that remain in the buffer.
+     * Writes the buffer's remaining bytes.
      *
-     * @throws IOException when the bytes are not what they should be, or the disk refuses; the engine then calls
-     *     {@link #abort}
+     * @throws IOException if the bytes are invalid or a disk error occurs; the engine then calls {@link #abort}
      */
     void write(ByteBuffer part) throws IOException;
 
     /**
-     * Checks that the snapshot is whole, and does all work that needs time or space, so that {@link #commit} only has
-     * to switch states. The old state stays in place. An engine need not call this before {@link #commit}.
+     * Checks that the snapshot is complete, and does all work that needs time or space, so that {@link #commit} only
+     * has to switch states. The old state stays in place. An engine need not call this before {@link #commit}.
      *
-     * @throws IOException if the snapshot is damaged or the disk refuses; the engine then calls {@link #abort}
+     * @throws IOException if the snapshot is damaged or a disk error occurs; the engine then calls {@link #abort}
      */
     default void prepare() throws IOException {}
 
     /**
-     * Checks that the snapshot is whole, and puts its state in the place of the old one.
+     * Checks that the snapshot is complete, and replaces the old state with it.
      *
      * <p>Durability: the new state is durable on return.
      *
-     * @throws IOException when the snapshot is not whole, or the disk refuses; the old state stays
+     * @throws IOException if the snapshot is incomplete or a disk error occurs; the old state stays
      */
     void commit() throws IOException;
 
-    /** Gives the snapshot up; the old state stays. */
+    /** Discards the snapshot and keeps the old state. */
     void abort();
 }

@@ -3,29 +3,29 @@ package dev.quoin.api.consensus;
 import java.nio.channels.ReadableByteChannel;
 
 /**
- * A snapshot on its way to another member, in a form that does not depend on the storage backend.
+ * An outgoing snapshot, in a format that is independent of the storage backend.
  *
- * <p>Thread: one thread reads it, which need not be the engine's: as a rule it is one of the peer transport's.
+ * <p>Thread: one thread reads it, not necessarily the engine's; usually it belongs to the peer transport.
  *
  * <p>Blocks: a read may wait for the disk.
  *
- * <p>Closing it before its end gives it up.
+ * <p>Closing the source before its end aborts the snapshot.
  */
 public interface SnapshotSource extends ReadableByteChannel {
-    /** Returns the place of the snapshot in the log. */
+    /** Returns the snapshot's log position. */
     SnapshotMeta meta();
 
     /**
-     * Returns the same snapshot as an etcd takes it: as etcd's database file. Called before the first read; what is
-     * returned is then read and closed in place of this.
+     * Returns the same snapshot as an etcd database file, for an etcd member. Called before the first read; the caller
+     * then reads and closes the returned source instead of this one.
      *
-     * @throws UnsupportedOperationException where the state machine has no such form
+     * @throws UnsupportedOperationException if the state machine does not support that format
      */
     default SnapshotSource forEtcd() {
         throw new UnsupportedOperationException("the state machine has no snapshots for an etcd");
     }
 
-    /** Returns what an etcd expects in the message ahead of the file, beside the place in the log. */
+    /** Returns the data that etcd expects, in addition to the log position, in the message that precedes the file. */
     default byte[] announcement() {
         return new byte[0];
     }

@@ -5,14 +5,14 @@ import java.util.List;
 /**
  * The state that the log is applied to.
  *
- * <p>Thread: one agent of the engine, the apply thread, calls all methods but seven. The engine calls
- * {@link #appliedIndex} and {@link #membership} from {@link ConsensusProvider#open} on, before it applies anything;
- * {@link #leaderChanged}, {@link #progress}, {@link #stagesSnapshots}, {@link #contextForEtcd} and
- * {@link #commandForEtcd} have rules of their own.
+ * <p>Thread: one agent of the engine, the apply thread, calls all methods but seven. The engine calls {@link
+ * #appliedIndex} and {@link #membership} from {@link ConsensusProvider#open} on, before it applies anything; {@link
+ * #leaderChanged}, {@link #progress}, {@link #stagesSnapshots}, {@link #contextForEtcd} and {@link #commandForEtcd}
+ * have rules of their own.
  *
  * <p>Blocks: every method may, except {@link #leaderChanged}; the engine applies nothing meanwhile.
  *
- * <p>Errors: a method that throws ends the process, because the engine does not know what was applied.
+ * <p>Errors: a method that throws terminates the process, because the engine does not know which entries were applied.
  * {@link SnapshotSink} has errors of its own.
  */
 public interface StateMachine {
@@ -30,8 +30,8 @@ public interface StateMachine {
      *
      * <p>Durability: none on return. The log keeps the entries until {@link ConsensusNode#compact}.
      *
-     * @param entries at least one, in the order of their indexes. An index may be left out, but none comes twice in the
-     *     life of a state machine.
+     * @param entries at least one, in index order. Indexes may have gaps, but none repeats during the lifetime of a
+     *     state machine.
      */
     void apply(List<Entry> entries);
 
@@ -47,24 +47,24 @@ public interface StateMachine {
     }
 
     /**
-     * Applies a membership change, or vetoes it. The decision must follow from the state at this index alone, so that
-     * all members decide alike.
+     * Applies a membership change, or vetoes it. The decision must depend only on the state at this index, so that all
+     * members decide alike.
      *
      * @param after the configuration that the change leads to
-     * @return empty when the change was applied; otherwise one line that says why it was vetoed. The entry counts as
+     * @return empty if the change was applied; otherwise one line that says why it was vetoed. The entry counts as
      *     applied either way.
      */
     String applyChange(long index, long term, MemberChange change, Membership after);
 
     /**
-     * Takes a configuration to which no change of a member led, at the end of a joint change. It is kept like the
-     * others. An engine without joint changes never calls this.
+     * Applies the configuration that ends a joint change, which has no member change of its own. It is stored like any
+     * other configuration. An engine without joint changes never calls this.
      */
     void applyMembership(long index, long term, Membership after);
 
     /**
-     * Returns the context of a change as members that are etcds read it. One that the log holds in another form would
-     * end them.
+     * Returns the context of a change in the format that etcd members expect. The log may hold it in another format,
+     * which would crash them.
      *
      * <p>Thread: any. Blocks: no.
      */
@@ -73,34 +73,34 @@ public interface StateMachine {
     }
 
     /**
-     * Returns a command as a member that is an etcd reads it. One that an earlier etcd has written would end a later
-     * one.
+     * Returns a command in the format that an etcd member expects. A command written by an older etcd version could
+     * otherwise crash a newer one.
      *
      * <p>Thread: any. Blocks: no.
      *
-     * @param member the id of the etcd that gets the command
-     * @return the same array where nothing changes
+     * @param member the ID of the etcd member that receives the command
+     * @return the same array if no conversion is needed
      */
     default byte[] commandForEtcd(byte[] command, long member) {
         return command;
     }
 
     /**
-     * Opens a snapshot of the state after the last applied entry. Another thread reads it while this one goes on
-     * applying.
+     * Opens a snapshot of the state after the last applied entry. Another thread reads it while this one continues to
+     * apply entries.
      */
     SnapshotSource openSnapshot();
 
     /**
-     * Begins to replace the state by that of another member. The engine applies nothing until the sink is committed or
-     * given up.
+     * Starts replacing the state with another member's snapshot. The engine applies nothing until the sink is committed
+     * or aborted.
      */
     SnapshotSink beginInstall(SnapshotMeta meta);
 
     /**
-     * Returns true if a sink can be filled beside the current state while entries are applied. The engine may then call
-     * {@link #beginInstall} and all methods of the sink but {@link SnapshotSink#commit} on any thread, for one sink at
-     * a time, and needs no copy of the snapshot. An exception of these calls only refuses the snapshot.
+     * Returns true if a sink can be filled alongside the current state while entries are applied. The engine may then
+     * call {@link #beginInstall} and all methods of the sink but {@link SnapshotSink#commit} on any thread, for one
+     * sink at a time, and needs no copy of the snapshot. An exception from these calls only rejects the snapshot.
      *
      * <p>Thread: any. Blocks: no.
      */
@@ -109,18 +109,18 @@ public interface StateMachine {
     }
 
     /**
-     * Another member leads, or nobody does, as far as this member knows.
+     * Called when the leader known to this member changes or is lost.
      *
-     * <p>Thread: any one thread of the engine. Calls come in the order of the changes. They have no order with
+     * <p>Thread: any one thread of the engine. Calls arrive in the order of the changes, but are not ordered with
      * {@link #apply}.
      *
      * <p>Blocks: it must not.
      *
-     * <p>At most one member leads in a term. The leader has duties beside the log: it ends leases and compares members.
-     * An engine in which nobody is elected must still name one member for these duties, in whatever way suits it.
+     * <p>A term has at most one leader. Besides its role in the log, the leader expires leases and runs corruption
+     * checks. An engine without elections must still designate one member for these duties, by any means.
      *
-     * @param term the present term; when a member leads, the term in which it does
-     * @param leaderId the member that leads; 0 when nobody does
+     * @param term the current term; if there is a leader, its term
+     * @param leaderId the leader's ID, or 0 if there is none
      */
     void leaderChanged(long term, long leaderId);
 }

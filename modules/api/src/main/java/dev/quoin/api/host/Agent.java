@@ -10,42 +10,42 @@ import java.util.function.BooleanSupplier;
  *
  * <p>Blocks: only {@link #close} does.
  *
- * <p>Errors: a task that throws ends the process through {@link Host#fatal}, because nobody knows the state that it
- * left.
+ * <p>Errors: a task that throws terminates the process through {@link Host#fatal}, because it may have left
+ * inconsistent state.
  */
 public interface Agent extends AutoCloseable {
-    /** Returns the role that was given at the start. */
+    /** Returns the role name that the agent was started with. */
     String name();
 
     /**
-     * Hands over a task.
+     * Submits a task.
      *
-     * @return false when the inbox is full or the agent is closed; the task does not run then, and the caller must
-     *     answer for it
+     * @return false if the inbox is full or the agent is closed; the task then never runs, and the caller must handle
+     *     that
      */
     boolean offer(Runnable task);
 
     /**
-     * Hands over a task that wakes the agent only if somebody waits for it. Otherwise it runs, in its order, when the
-     * agent is woken by something else. To be used for agents that have timers, which wake them too.
+     * Submits a task, but wakes the agent only if the task is urgent. Otherwise the task runs, in order, when something
+     * else wakes the agent. Intended for agents with timers, which also wake them.
      *
-     * @param urgent asked by the caller's thread once the task has its place, so that the agent cannot begin to wait
+     * @param urgent evaluated on the caller's thread after the task is enqueued, so that the agent cannot start waiting
      *     unnoticed; must not block
-     * @return as {@link #offer}
+     * @return as for {@link #offer}
      */
     default boolean offerLazily(Runnable task, BooleanSupplier urgent) {
         return offer(task);
     }
 
     /**
-     * Hands over a task from another agent, which may have nothing more to do after its batch. The host may then run
-     * this agent's next batch on the caller's thread, instead of waking a thread. The caller's agent goes on running
-     * meanwhile, on another thread; its timers may be some milliseconds late.
+     * Submits a task from another agent, which may have nothing more to do after its batch. The host may then run this
+     * agent's next batch on the caller's thread, instead of waking a thread. The caller's agent keeps running on
+     * another thread; its timers may be a few milliseconds late.
      *
      * <p>The calling agent must never block, because the task may wait for the end of its batch. Neither agent may
      * depend on which thread runs it.
      *
-     * @return as {@link #offer}
+     * @return as for {@link #offer}
      */
     default boolean offerNext(Runnable task) {
         return offer(task);
@@ -62,16 +62,16 @@ public interface Agent extends AutoCloseable {
     boolean isCurrent();
 
     /**
-     * Runs the tasks that were accepted, drops the timers, and ends.
+     * Runs the accepted tasks, cancels the timers and terminates.
      *
-     * <p>Blocks: until the agent has ended, unless the agent itself calls this.
+     * <p>Blocks: until the agent has terminated, unless the agent itself calls this.
      */
     @Override
     void close();
 
-    /** A task that waits for its time. */
+    /** A scheduled task. */
     interface Timer {
-        /** Drops the task unless it has begun. Further calls have no effect. */
+        /** Cancels the task unless it has started. Further calls have no effect. */
         void cancel();
     }
 }

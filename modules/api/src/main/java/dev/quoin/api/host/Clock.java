@@ -6,9 +6,7 @@ package dev.quoin.api.host;
  * <p>Thread: any thread may call any method.
  */
 public interface Clock {
-    /**
-     * Returns nanoseconds on a clock that never goes back. Only the difference between two readings means something.
-     */
+    /** Returns monotonic time in nanoseconds. Only the difference between two readings is meaningful. */
     long nanoTime();
 
     /** Returns milliseconds since 1970 in UTC. This clock may jump. */

@@ -11,26 +11,25 @@ import java.nio.ByteBuffer;
  * <p>Blocks: every method may.
  */
 public interface DiskFile extends AutoCloseable {
-    /** Writes all that remains in the buffer, at a position. */
+    /** Writes the buffer's remaining bytes at a position. */
     void write(ByteBuffer source, long position) throws IOException;
 
     /**
      * Reads until the buffer is full or the file ends.
      *
-     * @return the number of bytes that were read, which is smaller than the room in the buffer only at the end of the
-     *     file
+     * @return the number of bytes read, which is less than the buffer's remaining space only at the end of the file
      */
     int read(ByteBuffer target, long position) throws IOException;
 
-    /** Returns the present size. */
+    /** Returns the current size. */
     long size() throws IOException;
 
-    /** Cuts the file to a size, or extends it with zeros. */
+    /** Truncates the file to a size, or extends it with zeros. */
     void setSize(long size) throws IOException;
 
     /**
-     * Makes the content and the size durable, as fdatasync does; times may be lost. After a failure nobody knows which
-     * of the content that was not synced before is on the disk.
+     * Makes the content and size durable, like fdatasync; timestamps may be lost. After a failure, it is unknown which
+     * previously unsynced writes are on disk.
      */
     void sync() throws IOException;
 

@@ -3,9 +3,9 @@ package dev.quoin.api.host;
 import java.util.random.RandomGenerator;
 
 /**
- * The surroundings of a deterministic part. The core and the consensus engine take time, threads, timers, randomness
- * and files from here and from nowhere else. A simulator can therefore run a whole cluster in one thread and in virtual
- * time.
+ * The environment of a deterministic component. The core and the consensus engine take time, threads, timers,
+ * randomness and files only from this interface. A simulator can therefore run a whole cluster in one thread and in
+ * virtual time.
  *
  * <p>Thread: any thread may call any method.
  */
@@ -19,12 +19,12 @@ public interface Host {
     RandomGenerator random(String purpose);
 
     /**
-     * Returns a source of numbers that nobody can guess, for tokens and salts; safe for use by any thread. A
-     * simulation's can be repeated, and must not be used for anything else.
+     * Returns a thread-safe, cryptographically secure generator for tokens and salts. A simulation's generator is
+     * reproducible and must not be used for anything else.
      */
     RandomGenerator secrets();
 
-    /** Returns the files of this host. */
+    /** Returns this host's file system. */
     Disk disk();
 
     /**
@@ -32,22 +32,22 @@ public interface Host {
      *
      * @param name the role, shown in thread dumps, such as {@code raft} or {@code apply}
      * @param inboxCapacity the number of tasks that may wait; further ones are refused
-     * @param afterBatch runs on the agent each time it has run all tasks that waited, before it sleeps. Work that costs
-     *     less once for many tasks belongs here.
+     * @param afterBatch runs on the agent each time it has run all queued tasks, before it sleeps. Use it for work that
+     *     is cheaper in batches.
      */
     Agent startAgent(String name, int inboxCapacity, Runnable afterBatch);
 
-    /** Returns the maker of the figures that an operator watches. */
+    /** Returns the factory for metrics. */
     Meters meters();
 
-    /** Returns the values for tricks for speed. A simulation may draw others for each process. */
+    /** Returns the tuning knobs for optimizations. A simulation may choose different values for each process. */
     default Knobs knobs() {
         return KnobSettings.ofProcess();
     }
 
     /**
-     * Ends the process, because a part cannot go on without risking data, for example after a failed fsync. Does not
-     * return.
+     * Terminates the process because a component cannot continue without risking data, for example after a failed
+     * fsync. Does not return.
      */
     void fatal(String reason, Throwable cause);
 }

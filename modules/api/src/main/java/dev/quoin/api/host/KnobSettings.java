@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knobs as a text sets them: {@code NAME=off} or {@code NAME=NUMBER}, with commas between. All others have their usual
- * values.
+ * Knobs parsed from a comma-separated list of {@code NAME=off} or {@code NAME=NUMBER}. All other knobs have their
+ * default values.
  *
  * <p>Thread: any thread may call any method.
  */
@@ -23,10 +23,10 @@ public final class KnobSettings implements Knobs {
     private KnobSettings() {}
 
     /**
-     * Returns the knobs that the system property {@code quoin.tuning} sets. A part with a {@link Host} asks the host
-     * instead.
+     * Returns the knobs that the system property {@code quoin.tuning} sets. A component with a {@link Host} asks the
+     * host instead.
      *
-     * @throws ConfigException naming the setting that cannot be read
+     * @throws ConfigException naming the setting that cannot be parsed
      */
     public static synchronized KnobSettings ofProcess() {
         if (process == null) {
@@ -36,9 +36,9 @@ public final class KnobSettings implements Knobs {
     }
 
     /**
-     * Reads a text, which may be empty.
+     * Parses a list of settings, which may be empty.
      *
-     * @throws ConfigException naming the setting that cannot be read
+     * @throws ConfigException naming the setting that cannot be parsed
      */
     public static KnobSettings parse(String text) {
         KnobSettings knobs = new KnobSettings();
@@ -67,9 +67,10 @@ public final class KnobSettings implements Knobs {
     }
 
     /**
-     * Checks that each setting has had an effect. A misspelt name would otherwise look like a trick without gain.
+     * Checks that every setting has been read. A misspelled name would otherwise look like an optimization with no
+     * benefit.
      *
-     * @throws ConfigException naming a knob that no part has asked for so far
+     * @throws ConfigException naming a knob that no component has read so far
      */
     public synchronized void requireAllAsked() {
         for (String name : values.keySet()) {

@@ -1,9 +1,9 @@
 package dev.quoin.api.host;
 
 /**
- * One label of a meter.
+ * A metric label.
  *
- * @param name the same for all meters of one name
- * @param value tells them apart
+ * @param name the label name, which is the same for all meters of one name
+ * @param value the value that distinguishes those meters
  */
 public record Label(String name, String value) {}

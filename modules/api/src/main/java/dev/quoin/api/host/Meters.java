@@ -3,43 +3,43 @@ package dev.quoin.api.host;
 import java.util.function.DoubleSupplier;
 
 /**
- * Makes meters: figures that an operator watches. A part makes a meter once, with its labels, and keeps it. Using a
- * meter allocates nothing, and any thread may do it. A figure that etcd has bears etcd's name. A second meter of the
- * same name and labels takes the place of the first.
+ * Creates metrics. A component creates each meter once, with its labels, and keeps it. Updating a meter is thread-safe
+ * and does not allocate. A metric that etcd also exports uses etcd's name. A second meter with the same name and labels
+ * replaces the first.
  */
 public interface Meters {
-    /** Makes meters that measure nothing. */
+    /** A factory for no-op meters. */
     Meters NONE = new NoMeters();
 
     /**
-     * A figure that only grows.
+     * Creates a counter.
      *
      * @param name ends in {@code _total}
      */
     Counter counter(String name, String help, Label... labels);
 
     /**
-     * Makes a figure that only grows and is kept elsewhere.
+     * Registers a counter whose value the caller maintains.
      *
      * @param name ends in {@code _total}
-     * @param value read whenever somebody looks; any thread, must not block
+     * @param value read on each scrape, on any thread; must not block
      */
     void counter(String name, String help, DoubleSupplier value, Label... labels);
 
-    /** A figure that goes up and down. */
+    /** Creates a gauge. */
     Gauge gauge(String name, String help, Label... labels);
 
     /**
-     * Makes a figure that goes up and down and is kept elsewhere.
+     * Registers a gauge whose value the caller maintains.
      *
-     * @param value read whenever somebody looks; any thread, must not block
+     * @param value read on each scrape, on any thread; must not block
      */
     void gauge(String name, String help, DoubleSupplier value, Label... labels);
 
     /**
-     * Makes a distribution.
+     * Creates a histogram.
      *
-     * @param bounds the upper bounds of its buckets, ascending; a last one without bound is added
+     * @param bounds the upper bounds of its buckets, ascending; a final unbounded bucket is added
      */
     Histogram histogram(String name, String help, double[] bounds, Label... labels);
 
@@ -54,9 +54,9 @@ public interface Meters {
         return bounds;
     }
 
-    /** A figure that only grows. Safe for use by any thread. */
+    /** A value that only increases. Thread-safe. */
     interface Counter {
-        /** Adds some; not negative. */
+        /** Adds a non-negative amount. */
         void add(double amount);
 
         /** Adds one. */
@@ -65,13 +65,13 @@ public interface Meters {
         }
     }
 
-    /** A figure that goes up and down. Safe for use by any thread. */
+    /** A value that can increase and decrease. Thread-safe. */
     interface Gauge {
-        /** Sets it. */
+        /** Sets the value. */
         void set(double value);
     }
 
-    /** Makes a distribution. Safe for use by any thread. */
+    /** A distribution of observed values. Thread-safe. */
     interface Histogram {
         /** Adds an observation. */
         void observe(double value);

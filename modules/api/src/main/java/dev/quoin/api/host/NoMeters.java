@@ -2,7 +2,7 @@ package dev.quoin.api.host;
 
 import java.util.function.DoubleSupplier;
 
-/** Makes meters that measure nothing. */
+/** Creates no-op meters. */
 final class NoMeters implements Meters {
     @Override
     public Counter counter(String name, String help, Label... labels) {
@@ -11,7 +11,7 @@ final class NoMeters implements Meters {
 
     @Override
     public void counter(String name, String help, DoubleSupplier value, Label... labels) {
-        // Nobody looks.
+        // The value is never read.
     }
 
     @Override
@@ -21,7 +21,7 @@ final class NoMeters implements Meters {
 
     @Override
     public void gauge(String name, String help, DoubleSupplier value, Label... labels) {
-        // Nobody looks.
+        // The value is never read.
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.quoin.api.host;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Leaves everything in clear. */
+/** Disables encryption. */
 final class NoSealing implements Sealing {
     @Override
     public boolean isOn() {

@@ -3,7 +3,7 @@ package dev.quoin.api.host;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts and decrypts pieces of one file or store, by a key that nothing else has.
+ * Encrypts and decrypts chunks of one file or store, with a key that is unique to it.
  *
  * <p>Thread: any thread may call any method.
  *
@@ -11,24 +11,22 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Seal {
     /**
-     * Returns the bytes from which {@link Sealing#open} makes this seal again. They are stored in clear, beside what is
-     * sealed. Nobody can use them without the operator's key.
+     * Returns the header from which {@link Sealing#open} recreates this cipher. It is stored in plaintext alongside the
+     * encrypted data, and is useless without the master key.
      */
     byte[] header();
 
-    /**
-     * Returns false when the operator's key has changed since the header was written that this seal was opened from.
-     */
+    /** Returns false if the master key was rotated after this cipher's header was written. */
     boolean isCurrent();
 
     /**
-     * Encrypts a piece. Equal pieces give different bytes.
+     * Encrypts a chunk. Equal plaintexts produce different ciphertexts.
      *
-     * @param place where the piece belongs, such as its number; what is moved elsewhere does not open there
-     * @return some bytes more than the piece has
+     * @param place the chunk's position, such as its number; a chunk moved to another position fails to decrypt
+     * @return the ciphertext, which is slightly longer than the plaintext
      */
     byte[] seal(long place, byte[] plain);
 
-    /** Returns what was sealed at a place, or null when the bytes are not what was sealed there. */
+    /** Decrypts a chunk, or returns null if the bytes are not a valid ciphertext for this position. */
     byte @Nullable [] open(long place, byte[] sealed);
 }

@@ -4,34 +4,34 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Says whether what is written to disk has to be encrypted, and makes the keys for it. Every file or store has a key of
- * its own, which the operator's key protects.
+ * Decides whether data on disk must be encrypted, and creates the keys. Every file or store has its own key, protected
+ * by the operator's master key.
  *
  * <p>Thread: any thread may call any method.
  */
 public interface Sealing {
-    /** Leaves everything in clear, and opens nothing that is encrypted. */
+    /** Disables encryption, and refuses to open encrypted files. */
     Sealing NONE = new NoSealing();
 
-    /** Returns true when new files have to be sealed. Files that are there may be in clear or sealed all the same. */
+    /** Returns true if new files must be encrypted. Existing files may be plaintext or encrypted either way. */
     boolean isOn();
 
     /**
-     * Makes the seal of a new file.
+     * Creates the cipher for a new file.
      *
-     * @param owner whose file it is; nobody else opens it
-     * @throws IllegalStateException when nothing has to be sealed
+     * @param owner the file's owner; no other owner can open it
+     * @throws IllegalStateException if encryption is disabled
      */
     Seal create(String owner);
 
     /**
-     * Opens the seal of a file that is there.
+     * Opens the cipher of an existing file.
      *
-     * @param file for messages
-     * @param header which {@link Seal#header} gave
-     * @param owner as it was given to {@link #create}
-     * @throws IOException naming the file and the cure, when the operator's key is missing or another one, when the
-     *     file is someone else's, or when the header is damaged
+     * @param file the path, for error messages
+     * @param header the bytes returned by {@link Seal#header}
+     * @param owner the owner passed to {@link #create}
+     * @throws IOException naming the file and the remedy, if the master key is missing or wrong, the file has another
+     *     owner, or the header is damaged
      */
     Seal open(Path file, byte[] header, String owner) throws IOException;
 }

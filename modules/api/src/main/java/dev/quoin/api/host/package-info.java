@@ -1,4 +1,4 @@
-/** The surroundings of deterministic parts: clock, threads, timers, randomness, disk and meters. */
+/** The environment of deterministic components: clock, threads, timers, randomness, disk and meters. */
 @NullMarked
 package dev.quoin.api.host;
 

@@ -1,7 +1,7 @@
 package dev.quoin.api.peer;
 
 /**
- * Takes the answer to an asynchronous call. Exactly one of the two methods is called, and once.
+ * Receives the result of an asynchronous call. Exactly one of the two methods is called, exactly once.
  *
  * <p>Thread: the method that takes the completion says which thread calls it.
  *
@@ -10,9 +10,9 @@ package dev.quoin.api.peer;
  * @param <T> the result
  */
 public interface Completion<T> {
-    /** The call succeeded. */
+    /** Called if the call succeeded. */
     void done(T result);
 
-    /** The call failed, or its outcome is unknown. The reason says which. */
+    /** Called if the call failed or its outcome is unknown. The reason distinguishes the two. */
     void failed(ClusterException cause);
 }

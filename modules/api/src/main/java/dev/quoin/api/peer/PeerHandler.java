@@ -4,22 +4,22 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Receives what other members send.
+ * Receives messages, snapshots and RPCs from other members.
  *
- * <p>Thread: threads of the {@link PeerTransport}, several at once. Messages of one member on one lane come one at a
- * time and in order.
+ * <p>Thread: threads of the {@link PeerTransport}, several at once. Messages from one member on one lane arrive one at
+ * a time and in order.
  *
  * <p>Blocks: it must not. Only {@link #snapshot} and its {@link SnapshotReceiver} may, because each snapshot has a
  * thread of its own.
  */
 public interface PeerHandler {
-    /** A message of a member has come, whole and unchanged. */
+    /** Called when a complete, unmodified message arrives from a member. */
     void received(long from, byte[] message);
 
     /**
-     * The same, for a message that lies within a larger one. An engine that reads it in place spares a copy.
+     * Called for a message that is a slice of a larger buffer. An engine that parses it in place avoids a copy.
      *
-     * @param message valid during this call only
+     * @param message valid only during this call
      */
     default void received(long from, ByteBuffer message) {
         byte[] whole = new byte[message.remaining()];
@@ -27,7 +27,9 @@ public interface PeerHandler {
         received(from, whole);
     }
 
-    /** A message of a member has come in a language. What an engine does not understand it drops. */
+    /**
+     * Called for a message in the given peer protocol. An engine drops messages in a protocol that it does not support.
+     */
     default void received(long from, PeerLanguage language, byte[] message) {
         if (language == PeerLanguage.OWN) {
             received(from, message);
@@ -35,27 +37,27 @@ public interface PeerHandler {
     }
 
     /**
-     * A connection to a member was lost, or messages to it begin to be dropped. Told once for each change, not for each
-     * message.
+     * Called when a connection to a member is lost or messages to it start being dropped. Called once per state change,
+     * not per message.
      */
     void unreachable(long memberId);
 
-    /** Another member says that this one was removed from the cluster. Told once or more. */
+    /** Called when a peer reports that this member was removed from the cluster. May be called more than once. */
     void removed();
 
     /**
-     * A snapshot begins.
+     * Called when an incoming snapshot starts.
      *
-     * @param message the message that the snapshot comes behind
-     * @return takes the bytes
-     * @throws IOException to refuse it; the sender learns of it
+     * @param message the message that precedes the snapshot
+     * @return the receiver for the snapshot's bytes
+     * @throws IOException to reject the snapshot; the sender is notified
      */
     SnapshotReceiver snapshot(long from, byte[] message) throws IOException;
 
     /**
-     * A snapshot begins in a language.
+     * Called when an incoming snapshot starts in the given peer protocol.
      *
-     * @throws IOException to refuse it, as an engine does that does not understand the language
+     * @throws IOException to reject the snapshot, for example if the engine does not support the protocol
      */
     default SnapshotReceiver snapshot(long from, PeerLanguage language, byte[] message) throws IOException {
         if (language != PeerLanguage.OWN) {
@@ -65,27 +67,27 @@ public interface PeerHandler {
     }
 
     /**
-     * A question has come, of a member or of one that wants to join.
+     * Called when a peer RPC arrives from a member or from a process that wants to join.
      *
-     * @param answer is called once, by any thread, now or later
+     * @param answer completed once, on any thread, now or later
      */
     void called(String method, byte[] request, Completion<byte[]> answer);
 
     /**
-     * Takes the bytes of a snapshot. An exception of any method ends the stream, and the sender learns of it.
+     * Receives the bytes of a snapshot. An exception from any method aborts the stream, and the sender is notified.
      *
      * <p>Thread: one, the snapshot's own.
      *
      * <p>Blocks: it may.
      */
     interface SnapshotReceiver {
-        /** Takes the next bytes. The buffer is valid during this call only. */
+        /** Receives the next chunk. The buffer is valid only during this call. */
         void part(ByteBuffer bytes) throws IOException;
 
-        /** All bytes have come. The sender is told of success only once this has returned. */
+        /** Called after the last chunk. The sender sees success only after this method returns. */
         void end() throws IOException;
 
-        /** The stream broke, or a method of this receiver threw. */
+        /** Called if the stream broke or a method of this receiver threw. */
         void broken();
     }
 }

@@ -1,9 +1,9 @@
 package dev.quoin.api.peer;
 
-/** How two members write what their engines send each other. A transport finds out which one the other side speaks. */
+/** The protocol in which two members' engines exchange messages. The transport detects each peer's protocol. */
 public enum PeerLanguage {
-    /** That of the engine itself. */
+    /** The engine's native protocol. */
     OWN,
-    /** That of etcd: every message is a {@code raftpb.Message}, and a snapshot is etcd's database file. */
+    /** etcd's protocol: every message is a {@code raftpb.Message}, and a snapshot is etcd's database file. */
     ETCD
 }

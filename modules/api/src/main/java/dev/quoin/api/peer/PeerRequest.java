@@ -1,23 +1,23 @@
 package dev.quoin.api.peer;
 
 /**
- * What an etcd is asked over HTTP.
+ * An HTTP request to an etcd member.
  *
- * @param method of HTTP
- * @param path with a slash in front
- * @param contentType of the body; empty without one
- * @param body never changed by anyone
- * @param authorization a client's token that goes with it; empty for none
+ * @param method the HTTP method
+ * @param path the path, with a leading slash
+ * @param contentType the content type; empty if there is no body
+ * @param body the body, which must not be modified
+ * @param authorization the client token to forward; empty if there is none
  */
 public record PeerRequest(String method, String path, String contentType, byte[] body, String authorization) {
     private static final byte[] NO_BODY = {};
 
-    /** Asks for a page. */
+    /** Creates a GET request. */
     public static PeerRequest get(String path) {
         return new PeerRequest("GET", path, "", NO_BODY, "");
     }
 
-    /** Sends something. */
+    /** Creates a POST request. */
     public static PeerRequest post(String path, String contentType, byte[] body) {
         return new PeerRequest("POST", path, contentType, body, "");
     }

@@ -3,11 +3,11 @@ package dev.quoin.api.peer;
 import java.util.Map;
 
 /**
- * What an etcd has answered over HTTP.
+ * An HTTP response from an etcd member.
  *
- * @param status of HTTP
- * @param headers by their lower-case names
- * @param body never changed by anyone
+ * @param status the HTTP status code
+ * @param headers the headers, by lower-case name
+ * @param body the body, which must not be modified
  */
 public record PeerResponse(int status, Map<String, String> headers, byte[] body) {
     /** Copies the headers. */
@@ -15,7 +15,7 @@ public record PeerResponse(int status, Map<String, String> headers, byte[] body)
         headers = Map.copyOf(headers);
     }
 
-    /** Returns a header; empty where there is none. */
+    /** Returns a header's value, or an empty string if it is absent. */
     public String header(String name) {
         return headers.getOrDefault(name, "");
     }

@@ -7,12 +7,12 @@ import java.nio.channels.ReadableByteChannel;
 import java.util.List;
 
 /**
- * Carries messages, snapshots and questions between members. A message may be lost, and is lost rather than waited for,
- * because consensus repeats itself. The messages of one lane to one member that arrive do so in order.
+ * Carries messages, snapshots and RPCs between members. Messages may be lost: the transport drops them rather than
+ * wait, because the consensus engine retries. Messages to one member on one lane arrive in order, if at all.
  *
- * <p>A message to a member travels only over a connection that was dialled to one of that member's own URLs. A member
- * of the same cluster that dials and that nobody has set or removed here is dialled too, at the URLs that it gives: it
- * may have joined while this member was away, and may even lead.
+ * <p>A message to a member is sent only over a connection dialed to one of that member's own URLs. If a member of the
+ * same cluster dials in and has been neither set nor removed here, the transport dials it back at its advertised URLs:
+ * it may have joined while this member was down, and may even be the leader.
  *
  * <p>Thread: any thread may call any method.
  *
@@ -27,61 +27,61 @@ public interface PeerTransport extends AutoCloseable {
     void start(PeerHandler handler);
 
     /**
-     * Adds a member, or gives one new URLs. Allowed before {@link #start} too. Dialling goes on with growing, jittered
-     * pauses until it succeeds. With other URLs than before, connections to the old ones end. With the same URLs
-     * nothing happens: connections stay.
+     * Adds a member or updates its URLs. May be called before {@link #start}. The transport retries dialing with
+     * jittered, increasing backoff until it succeeds. If the URLs change, connections to the old ones are closed;
+     * otherwise the call has no effect.
      */
     void setPeer(long memberId, List<URI> urls);
 
-    /** Forgets a member and closes its connections. If it dials again, it is told that it was removed. */
+    /** Removes a member and closes its connections. If it dials again, it is notified of its removal. */
     void removePeer(long memberId);
 
     /**
-     * Sends a message, or drops it when the lane is full or there is no connection. This is called for every entry, so
+     * Sends a message, or drops it if the lane is full or there is no connection. This is called for every entry, so
      * the transport SHOULD leave copying to its own threads.
      *
-     * @param message the parts of the message; not copied, so the caller never changes them afterwards
-     * @return false when the message was certainly dropped
+     * @param message the parts of the message; not copied, so the caller must not modify them afterwards
+     * @return false if the message was certainly dropped
      */
     boolean send(long memberId, Lane lane, List<byte[]> message);
 
     /**
-     * Returns the language of a member, as far as it is known. It may change at any time, when the member comes back as
-     * another program.
+     * Returns a member's peer protocol, as far as it is known. It can change at any time, if the member restarts as a
+     * different program.
      *
-     * <p>Blocks: no. It is asked before every message.
+     * <p>Blocks: no. It is called before every message.
      */
     default PeerLanguage language(long memberId) {
         return PeerLanguage.OWN;
     }
 
     /**
-     * Sends a message in a language, or drops it as {@link #send(long, Lane, List)} does. It is also dropped when the
-     * member speaks another language by now.
+     * Sends a message in the given peer protocol, or drops it as {@link #send(long, Lane, List)} does. It is also
+     * dropped if the member now uses another protocol.
      */
     default boolean send(long memberId, Lane lane, PeerLanguage language, List<byte[]> message) {
         return language == PeerLanguage.OWN && send(memberId, lane, message);
     }
 
     /**
-     * Returns for how many nanoseconds a member has been reached on all lanes without a break; negative when it is not
-     * reached now.
+     * Returns how long a member has been continuously connected on all lanes, in nanoseconds; negative if it is not
+     * connected.
      */
     long activeNanos(long memberId);
 
     /**
-     * Sends a message and then a snapshot. The transport reads no more from the source than the other side takes, so
-     * that neither side holds much of it.
+     * Sends a message and then a snapshot. The transport applies backpressure to the source, so that neither side
+     * buffers much of the snapshot.
      *
-     * @param source is read by a thread of the transport, which may block, and is closed in any case
-     * @param done is called by a thread of the transport: with success once the other side has taken the snapshot over,
-     *     otherwise with {@code IO}; there is no time limit while bytes move
+     * @param source is read by a thread of the transport, which may block, and is always closed
+     * @param done is called by a thread of the transport: with success once the receiver has accepted the snapshot,
+     *     otherwise with {@code IO}; there is no timeout while the transfer makes progress
      */
     void sendSnapshot(long memberId, byte[] message, ReadableByteChannel source, Completion<Void> done);
 
     /**
-     * Sends a message and then a snapshot in a language; fails with {@code IO} when the member speaks another by now.
-     * Otherwise like {@link #sendSnapshot(long, byte[], ReadableByteChannel, Completion)}.
+     * Sends a message and then a snapshot in the given peer protocol; fails with {@code IO} if the member now uses
+     * another one. Otherwise like {@link #sendSnapshot(long, byte[], ReadableByteChannel, Completion)}.
      */
     default void sendSnapshot(
             long memberId, PeerLanguage language, byte[] message, ReadableByteChannel source, Completion<Void> done) {
@@ -98,11 +98,12 @@ public interface PeerTransport extends AutoCloseable {
     }
 
     /**
-     * Asks an etcd something over HTTP, as etcds ask each other. Allowed without {@link #start}. A transport that
-     * speaks no language but its own fails with {@code UNSUPPORTED}.
+     * Sends an HTTP request to an etcd member, as its peers would. Allowed without {@link #start}. A transport that
+     * supports only its native protocol fails with {@code UNSUPPORTED}.
      *
-     * @param peer where to ask; this need not be a member's URL yet
-     * @param done is called by a thread of the transport: with the answer, whatever its status, or as for {@link #call}
+     * @param peer the target URL, which need not be a member's URL yet
+     * @param done is called by a thread of the transport: with the response, whatever its status, or as for {@link
+     *     #call}
      */
     default void request(URI peer, PeerRequest request, Completion<PeerResponse> done) {
         done.failed(new ClusterException(
@@ -110,27 +111,25 @@ public interface PeerTransport extends AutoCloseable {
     }
 
     /**
-     * Asks another member something and waits for one answer. Allowed without {@link #start}.
+     * Sends a peer RPC that has one response. Allowed without {@link #start}.
      *
-     * @param peer where to ask; this need not be a member's URL yet
-     * @param method the name of the question, {@code [a-z-]+}
-     * @param request at most as long as a message may be
-     * @param done is called by a thread of the transport: with the answer, with {@code TIMEOUT} after the transport's
-     *     time limit, with {@code IO} when nobody is reached, or with the reason and the message with which the other
-     *     side refused
+     * @param peer the target URL, which need not be a member's URL yet
+     * @param method the RPC name, matching {@code [a-z-]+}
+     * @param request the request, no larger than the maximum message size
+     * @param done is called by a thread of the transport: with the response, with {@code TIMEOUT} after the transport's
+     *     timeout, with {@code IO} if the peer is unreachable, or with the reason and message of the peer's rejection
      */
     void call(URI peer, String method, byte[] request, Completion<byte[]> done);
 
     /**
-     * Closes all connections and stops listening. Questions that wait fail with {@code STOPPED}. Further calls have no
-     * effect.
+     * Closes all connections and stops listening. Pending RPCs fail with {@code STOPPED}. Further calls have no effect.
      */
     @Override
     void close();
 
-    /** Messages that must not wait for each other travel on lanes of their own. */
+    /** A message class with its own stream, so that one class cannot delay another. */
     enum Lane {
-        /** Small and urgent messages: heartbeats, votes and all answers. */
+        /** Small and urgent messages: heartbeats, votes and all responses. */
         URGENT,
         /** Entries. */
         BULK

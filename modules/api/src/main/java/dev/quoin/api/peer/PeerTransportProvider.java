@@ -3,7 +3,7 @@ package dev.quoin.api.peer;
 import dev.quoin.api.Provider;
 import dev.quoin.api.config.ConfigValues;
 
-/** The extension point for the links between members. */
+/** The extension point for peer transports. */
 public interface PeerTransportProvider extends Provider {
     /**
      * Prepares a transport. It listens and dials only after {@link PeerTransport#start}.

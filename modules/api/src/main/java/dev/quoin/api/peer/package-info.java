@@ -1,4 +1,4 @@
-/** The contract of a peer transport, which carries messages, snapshots and questions between members. */
+/** The contract of a peer transport, which carries messages, snapshots and RPCs between members. */
 @NullMarked
 package dev.quoin.api.peer;
 

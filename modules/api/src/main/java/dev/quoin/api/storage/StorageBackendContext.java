@@ -4,15 +4,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The place and the tables of a store.
+ * The location and the tables of a store.
  *
- * @param directory a folder that exists and belongs to the backend alone. The backend must leave only regular files and
- *     folders in it. It makes the names in this folder durable itself; the node makes the folder's own name durable.
+ * @param directory an existing directory that the backend owns exclusively. The backend must leave only regular files
+ *     and directories in it. The backend makes the directory's entries durable; the node makes the directory's own name
+ *     durable.
  * @param tables all tables that will be used, at their ordinals, which count from 0 without gaps. A table that is new
  *     to the store begins empty. A stored table that is not named here is kept as it is.
  */
 public record StorageBackendContext(Path directory, List<Table> tables) {
-    /** Checks that each table stands at its ordinal. */
+    /** Checks that each table's list index equals its ordinal. */
     public StorageBackendContext {
         tables = List.copyOf(tables);
         for (int i = 0; i < tables.size(); i++) {

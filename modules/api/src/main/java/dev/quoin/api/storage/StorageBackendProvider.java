@@ -10,8 +10,8 @@ import java.util.Set;
  */
 public interface StorageBackendProvider extends Provider {
     /**
-     * Returns the extras that this engine has. The conformance kit tests each of them, and the refusal of those that
-     * are missing.
+     * Returns this engine's optional features. The conformance kit tests each of them, and checks that the others are
+     * rejected.
      */
     Set<StorageCapability> capabilities();
 
@@ -19,12 +19,12 @@ public interface StorageBackendProvider extends Provider {
      * Opens a store: an empty directory, or the state that an earlier process left, also after a crash of the process
      * or the machine.
      *
-     * <p>Thread: the thread that starts the node, before it serves anybody.
+     * <p>Thread: the thread that starts the node, before it serves any request.
      *
      * <p>Blocks: while the engine opens its files. The time SHOULD NOT grow with the data.
      *
-     * <p>Durability: the state found is that of one whole commit, not older than the last sync. The names of new files
-     * are durable on return.
+     * <p>Durability: the recovered state is that of one complete commit, not older than the last sync. The names of new
+     * files are durable on return.
      *
      * @throws StorageException of kind {@code CORRUPT} or {@code IO}, naming the file, when something is damaged or
      *     cannot be read; of kind {@code LOCKED} when the store has another owner, in this process or another

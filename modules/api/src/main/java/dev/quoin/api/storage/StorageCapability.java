@@ -1,9 +1,9 @@
 package dev.quoin.api.storage;
 
-/** An extra that a storage engine may offer beyond the contract. */
+/** An optional feature of a storage engine. */
 public enum StorageCapability {
-    /** {@link StorageBackend#checkpoint} copies the store into a new folder. */
+    /** {@link StorageBackend#checkpoint} copies the store into a new directory. */
     CHECKPOINT,
-    /** {@link StorageBackend#reclaim} gives space back to the file system while reads and writes go on. */
+    /** {@link StorageBackend#reclaim} returns space to the file system while reads and writes continue. */
     RECLAIM
 }

@@ -6,29 +6,29 @@ public final class StorageException extends RuntimeException {
 
     /** The kinds of failure, which differ in what an operator can do about them. */
     public enum Kind {
-        /** A file is damaged, missing, or not what it should be. */
+        /** A file is damaged, missing or invalid. */
         CORRUPT,
         /** The disk is full, or a configured bound was reached. */
         FULL,
         /** The store has another owner, in this process or another. */
         LOCKED,
-        /** The operating system refused: permission, read-only, I/O error. */
+        /** An operating system error occurred: permission denied, read-only file system or I/O error. */
         IO,
-        /** The store, view, cursor or transaction was used after its end. */
+        /** The store, view, cursor or transaction was used after it was closed. */
         CLOSED,
-        /** Too much is open at a time. Nothing is wrong with the store: the same call works later. */
+        /** Too many resources are open. The store is healthy, and the call can be retried later. */
         BUSY
     }
 
     private final Kind kind;
 
-    /** Makes a failure with a message of one line. */
+    /** Creates an exception with a one-line message. */
     public StorageException(Kind kind, String message) {
         super(message);
         this.kind = kind;
     }
 
-    /** Makes a failure with a message of one line and its cause. */
+    /** Creates an exception with a one-line message and a cause. */
     public StorageException(Kind kind, String message, Throwable cause) {
         super(message, cause);
         this.kind = kind;

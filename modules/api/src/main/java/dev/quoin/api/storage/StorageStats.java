@@ -1,11 +1,11 @@
 package dev.quoin.api.storage;
 
 /**
- * Figures of a store. Sizes are in bytes. Times are in nanoseconds, and count like the numbers from when the store was
- * opened.
+ * Statistics of a store. Sizes are in bytes and times in nanoseconds. Times and counts are cumulative since the store
+ * was opened.
  *
- * <p>{@link #UNKNOWN} stands for a figure that an engine does not have. It is not allowed for {@code diskBytes} and
- * {@code inUseBytes}, because quotas rest on them; an estimate is.
+ * <p>{@link #UNKNOWN} marks a value that an engine does not track. It is not allowed for {@code diskBytes} and {@code
+ * inUseBytes}, because quotas depend on them, but those may be estimates.
  *
  * @param diskBytes the size of the files
  * @param inUseBytes the part of it that the live records need
@@ -25,10 +25,10 @@ public record StorageStats(
         long syncs,
         long syncNanos,
         long memoryBytes) {
-    /** Stands for a figure that the engine does not have. */
+    /** Marks a value that the engine does not track. */
     public static final long UNKNOWN = -1;
 
-    /** Checks that the two sizes that must be known are. */
+    /** Checks that the two mandatory sizes are known. */
     public StorageStats {
         if (diskBytes < 0 || inUseBytes < 0) {
             throw new IllegalArgumentException("a store must know its size: " + diskBytes + ", " + inUseBytes);

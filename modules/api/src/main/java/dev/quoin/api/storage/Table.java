@@ -7,11 +7,11 @@ package dev.quoin.api.storage;
  * @param ordinal the number by which a backend finds its own handle of the table; it may change from one opening to the
  *     next
  * @param name the name that is recorded on disk, matching {@code [a-z_]+}
- * @param seldomRead whether records are written much more often than they are read. An engine may then put off work
- *     that only speeds up reads, and keep large values apart
+ * @param seldomRead whether records are written much more often than they are read. An engine may then defer work that
+ *     only speeds up reads, and store large values separately
  */
 public record Table(int ordinal, String name, boolean seldomRead) {
-    /** A table whose records are read as often as they are written. */
+    /** Creates a table whose records are read as often as they are written. */
     public Table(int ordinal, String name) {
         this(ordinal, name, false);
     }

@@ -2,15 +2,15 @@ package dev.quoin.api.storage;
 
 import java.nio.ByteBuffer;
 
-/** Takes the values that {@link Cursor#nextValues} hands over. */
+/** Receives the values from {@link Cursor#nextValues}. */
 @FunctionalInterface
 public interface ValueTaker {
     /**
-     * Takes one value. The buffer shows the engine's memory and is valid during this call only, so a taker must copy
-     * what it keeps. It must not call the view or a cursor of the view.
+     * Receives one value. The buffer refers to the engine's memory and is valid only during this call, so the taker
+     * must copy any bytes that it keeps. It must not call the view or a cursor of the view.
      *
      * @param value the bytes from the buffer's position to its limit
-     * @return true to be given another one
+     * @return true to receive the next value
      */
     boolean take(ByteBuffer value);
 }

@@ -3,7 +3,7 @@ package dev.quoin.api.trace;
 import dev.quoin.api.transport.StatusCode;
 
 /**
- * A call that is followed.
+ * A call that is being traced.
  *
  * <p>Thread: one at a time.
  *
@@ -11,15 +11,16 @@ import dev.quoin.api.transport.StatusCode;
  */
 public interface TracedCall {
     /**
-     * Returns what tells other members which call a request belongs to. It goes with the request through the log, has
-     * {@link Tracing#MAX_MARK_BYTES} at most, and holds the time of this call. Never changed by anyone.
+     * Returns the trace context, which lets other members attribute a request to this call. It travels with the request
+     * through the log, is at most {@link Tracing#MAX_MARK_BYTES} long, and contains the time of this call. The array
+     * must not be modified.
      */
     byte[] mark();
 
     /**
-     * The call is over.
+     * Records the end of the call.
      *
-     * @param text the error's, empty for {@link StatusCode#OK}
+     * @param text the error message; empty for {@link StatusCode#OK}
      */
     void end(StatusCode code, String text);
 }

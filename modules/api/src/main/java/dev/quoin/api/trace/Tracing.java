@@ -4,43 +4,44 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows single requests through the cluster. Times are nanoseconds on the clock of the host that it was opened with.
+ * Traces individual requests through the cluster. Times are nanoseconds on the clock of the host that it was opened
+ * with.
  *
  * <p>Thread: any thread may call any method.
  *
- * <p>Blocks: only {@link #close} does. What cannot be sent on as fast as it comes is dropped.
+ * <p>Blocks: only {@link #close} does. Spans that cannot be exported fast enough are dropped.
  */
 public interface Tracing extends AutoCloseable {
-    /** The most bytes of a mark. */
+    /** The maximum size of a mark (trace context), in bytes. */
     int MAX_MARK_BYTES = 64;
 
     /**
-     * Decides whether a call is followed that has come just now.
+     * Decides whether to trace a call that has just arrived.
      *
-     * @param method its full name, as {@code /etcdserverpb.KV/Put}
-     * @param header gives the value of a header of the call, or null; names are in lower case
-     * @return null when it is not
+     * @param method the full method name, such as {@code /etcdserverpb.KV/Put}
+     * @param header returns the value of a request header, or null; names are in lower case
+     * @return null if the call is not traced
      */
     @Nullable
     TracedCall begin(String method, Function<String, @Nullable String> header);
 
     /**
-     * A part of what became of a followed call is over, on this member.
+     * Records a finished span of a traced call on this member.
      *
-     * @param mark of the call, which may have come to another member; a mark that cannot be read has no effect
-     * @param name of the part, as {@code apply}
-     * @param from when it began; {@link #SINCE_MARKED} for the time at which the mark was made
-     * @param to when it was over
+     * @param mark the call's trace context, possibly created by another member; an unreadable mark is ignored
+     * @param name the span name, such as {@code apply}
+     * @param from the start time; {@link #SINCE_MARKED} for the time at which the mark was created
+     * @param to the end time
      */
     void part(byte[] mark, String name, long from, long to);
 
-    /** In place of a time that only the member knows which made the mark. */
+    /** A placeholder for the mark's creation time, which only the member that created the mark knows. */
     long SINCE_MARKED = Long.MIN_VALUE;
 
     /**
-     * Sends on what there still is, and ends. Further calls of any method have no effect.
+     * Flushes the remaining spans and shuts down. Further calls of any method have no effect.
      *
-     * <p>Blocks: a second at most.
+     * <p>Blocks: for at most 1 s.
      */
     @Override
     void close();

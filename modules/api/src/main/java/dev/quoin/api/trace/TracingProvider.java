@@ -5,19 +5,20 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.host.Host;
 
 /**
- * The extension point for traces. It is asked for only where traces are wanted; a node without them has no object of
- * it. {@code docs/plugins.md} has the rules that concern more than one method.
+ * The extension point for traces. It is loaded only if tracing is enabled; otherwise the node creates no instance.
+ * {@code docs/plugins.md} has the rules that concern more than one method.
  */
 public interface TracingProvider extends Provider {
     /**
-     * Checks the configuration, and is ready to take spans. Who gets them need not be there yet.
+     * Validates the configuration and returns a tracer that is ready for spans. The collector need not be reachable
+     * yet.
      *
      * <p>Thread: the one that starts the node, once.
      *
      * <p>Blocks: no.
      *
-     * @param host whose clock the times are on that {@link Tracing} is told
-     * @throws dev.quoin.api.config.ConfigException in one line that names the key, and what is wrong with it
+     * @param host provides the clock for the times passed to {@link Tracing}
+     * @throws dev.quoin.api.config.ConfigException with a one-line message that names the key and the problem
      */
     Tracing open(ConfigValues config, Host host);
 }

@@ -1,4 +1,4 @@
-/** The contract for traces: how long single requests take in which part of the cluster. */
+/** The tracing contract, which measures how long individual requests spend in each part of the cluster. */
 @NullMarked
 package dev.quoin.api.trace;
 

@@ -1,7 +1,7 @@
 package dev.quoin.api.transport;
 
 /**
- * A method that the core serves. Its messages are those of the etcd v3 protocol, encoded. A transport never looks into
+ * A method that the core serves. Its messages are those of the etcd v3 protocol, encoded. A transport never parses
  * them.
  */
 public sealed interface ApiMethod {
@@ -12,8 +12,8 @@ public sealed interface ApiMethod {
     MethodKind kind();
 
     /**
-     * A method with one request and one response. It costs less than the other kinds, because no object follows the
-     * course of the call.
+     * A method with one request and one response. It costs less than the other kinds, because no object tracks the
+     * call's state.
      */
     record Unary(String path, UnaryHandler handler) implements ApiMethod {
         @Override

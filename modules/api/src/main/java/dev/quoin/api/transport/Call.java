@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of a client, between a transport and the core.
  *
- * <p>Thread: sending and ending may happen on any thread, by one thread at a time. The transport collects what comes
- * from other threads than the event loop, so that many answers in a row cost one wake-up and one flush. The other
- * methods are for any thread too.
+ * <p>Thread: sending and ending may happen on any thread, by one thread at a time. The transport batches messages from
+ * threads other than the event loop, so that many responses in a row cost one wake-up and one flush. The other methods
+ * may also be called on any thread.
  *
  * <p>Blocks: no.
  *
@@ -34,8 +34,8 @@ public interface Call {
     String remoteAddress();
 
     /**
-     * Returns who asks, as far as the connection and the headers tell. The first call may verify a token, on the event
-     * loop; later ones return the same.
+     * Returns the caller's identity, as derived from the connection and the headers. The first call may verify a token,
+     * on the event loop; later ones return the same result.
      */
     Identity identity();
 
@@ -50,10 +50,9 @@ public interface Call {
     Executor loop();
 
     /**
-     * Returns memory for a message, of the kind that the transport sends at the least cost. It belongs to the caller
-     * until it is sent, or until it ends the call, when the transport takes back what was not sent. A transport whose
-     * memory for answers is used up ends the call from outside, with {@link StatusCode#RESOURCE_EXHAUSTED}; the buffer
-     * returned can be filled all the same.
+     * Allocates a message buffer of the kind that the transport sends most cheaply. The caller owns it until it is sent
+     * or the call ends, when the transport reclaims unsent buffers. If the transport's response memory is exhausted, it
+     * cancels the call with {@link StatusCode#RESOURCE_EXHAUSTED}; the returned buffer can still be filled.
      *
      * @param size in bytes; the buffer begins at position 0, and its limit is this size
      */
@@ -68,14 +67,14 @@ public interface Call {
     void send(List<ByteBuffer> parts);
 
     /**
-     * Begins the response of a unary call, which then is sent piece by piece: what is sent from now on is part of one
-     * message of this size, and must come to exactly as much before the call is ended with {@link StatusCode#OK}. So a
-     * large answer need not be in memory as a whole. {@link #isReady} and the listener tell when the client has taken
-     * what was sent. Ended with another code, the response breaks off without a status.
+     * Starts sending the response of a unary call in chunks, so that a large response need not be in memory at once.
+     * Subsequent sends are parts of one message, and must add up to exactly {@code size} before the call is closed with
+     * {@link StatusCode#OK}. {@link #isReady} and the listener signal when the client has consumed the data sent so
+     * far. If the call is closed with another code, the response is aborted without a status.
      *
-     * @param size in bytes
-     * @param listener gets {@link CallListener#onReady} and {@link CallListener#onCancel}, and nothing else
-     * @return false where this call takes whole messages only; nothing was done then
+     * @param size the message size in bytes
+     * @param listener receives only {@link CallListener#onReady} and {@link CallListener#onCancel}
+     * @return false if this call accepts only whole messages; the call is then unchanged
      */
     default boolean sendInPieces(int size, CallListener listener) {
         return false;
@@ -121,17 +120,17 @@ public interface Call {
     void close(StatusCode code, String message);
 
     /**
-     * Returns true when so much of what was sent has left that more should be sent. Otherwise
-     * {@link CallListener#onReady} tells when it has. A message counts from {@code send} on.
+     * Returns true if enough buffered output has drained that more should be sent. Otherwise {@link
+     * CallListener#onReady} signals when it has. A message counts as buffered from {@code send} on.
      *
-     * <p>In a unary call that has sent nothing, false means that memory for large answers is short: a large one should
-     * not be put together, but go through {@link #sendInPieces}.
+     * <p>In a unary call that has sent nothing, false means that memory for large responses is low: a large response
+     * should be sent with {@link #sendInPieces} instead of being built in memory.
      */
     boolean isReady();
 
-    /** Asks for that many further messages of a streaming call. The message of a unary call comes by itself. */
+    /** Requests that many more messages of a streaming call. The message of a unary call is delivered automatically. */
     void request(int messages);
 
-    /** Returns true when the call has ended from outside: cancelled, past its deadline, or its connection was lost. */
+    /** Returns true if the call was cancelled, exceeded its deadline or lost its connection. */
     boolean isCancelled();
 }

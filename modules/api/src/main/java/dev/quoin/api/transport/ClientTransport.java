@@ -11,25 +11,29 @@ import java.util.List;
  */
 public interface ClientTransport extends AutoCloseable {
     /**
-     * Binds all listen URLs, or none, and serves. Called once.
+     * Binds all listen URLs, or none, and starts serving. Called once.
      *
      * <p>Blocks: until the URLs are bound.
      *
-     * @return the bound addresses in the order of the URLs, which tell the port when a URL had port 0. The address of a
-     *     Unix domain socket is unresolved, with the path as its host name and port 0.
-     * @throws TransportException in one line, naming the URL and the reason, when a URL cannot be bound, or stands for
+     * @return the bound addresses in the order of the URLs, which give the actual port if a URL had port 0. The address
+     *     of a Unix domain socket is unresolved, with the path as its host name and port 0.
+     * @throws TransportException in one line, naming the URL and the reason, when a URL cannot be bound, or requires
      *     TLS and the authenticator has no material; nothing stays bound then
      */
     List<InetSocketAddress> start();
 
     /**
-     * Refuses new connections and calls at once, lets calls under way end for some time, then cancels them.
+     * Rejects new connections and calls immediately, lets calls in progress finish during the grace period, then
+     * cancels them.
      *
-     * <p>Blocks: for that time at most.
+     * <p>Blocks: for at most the grace period.
      */
     void stop(Duration grace);
 
-    /** Ends everything at once. The addresses are free on return. Further calls have no effect. */
+    /**
+     * Closes all listeners, connections and calls immediately. The addresses are free on return. Further calls have no
+     * effect.
+     */
     @Override
     void close();
 }

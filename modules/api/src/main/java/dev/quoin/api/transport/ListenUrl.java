@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A URL where a member listens or is reached. {@code http} and {@code https} name a host and a port; {@code unix} and
- * {@code unixs} name the file of a Unix domain socket. The schemes that end in {@code s} stand for TLS. Not checked
- * beyond its scheme.
+ * {@code unixs} name the file of a Unix domain socket. The schemes that end in {@code s} use TLS. Only the scheme is
+ * validated.
  *
- * @param url as configured
- * @param scheme of the URL
+ * @param url the URL as configured
+ * @param scheme the URL's scheme
  */
 public record ListenUrl(URI url, Scheme scheme) {
-    /** The schemes there are. */
+    /** The supported schemes. */
     public enum Scheme {
         /** TCP, in clear text. */
         HTTP(false, false),
@@ -31,7 +31,7 @@ public record ListenUrl(URI url, Scheme scheme) {
             this.unix = unix;
         }
 
-        /** The scheme of a URL, or null for one that is none of these. */
+        /** Returns the scheme of a URL, or null if it is unsupported. */
         public static @Nullable Scheme of(URI url) {
             return switch (String.valueOf(url.getScheme())) {
                 case "http" -> HTTP;
@@ -44,7 +44,7 @@ public record ListenUrl(URI url, Scheme scheme) {
     }
 
     /**
-     * Reads a URL.
+     * Parses a URL.
      *
      * @throws TransportException naming the URL when it has none of the four schemes
      */
@@ -61,13 +61,13 @@ public record ListenUrl(URI url, Scheme scheme) {
         return Scheme.of(url) != null;
     }
 
-    /** Returns true when a URL names a Unix domain socket; false for one with a foreign scheme. */
+    /** Returns true when a URL names a Unix domain socket; false for one with an unsupported scheme. */
     public static boolean isUnix(URI url) {
         Scheme scheme = Scheme.of(url);
         return scheme != null && scheme.unix;
     }
 
-    /** Returns true when a URL asks for TLS; false for one with a foreign scheme. */
+    /** Returns true when a URL requires TLS; false for one with an unsupported scheme. */
     public static boolean isTls(URI url) {
         Scheme scheme = Scheme.of(url);
         return scheme != null && scheme.tls;
@@ -83,20 +83,20 @@ public record ListenUrl(URI url, Scheme scheme) {
         return scheme.unix;
     }
 
-    /** The host, an IPv6 address without its brackets. Of URLs with a host only. */
+    /** Returns the host, without brackets for an IPv6 address. Valid only for URLs with a host. */
     public String host() {
         String host = String.valueOf(url.getHost());
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** The port; 0 where the URL names none. */
+    /** Returns the port, or 0 if the URL has none. */
     public int port() {
         return Math.max(url.getPort(), 0);
     }
 
     /**
-     * The path of a Unix domain socket. As in etcd, host and port are part of the file's name:
-     * {@code unix://localhost:2379} is the file {@code localhost:2379}.
+     * Returns the path of a Unix domain socket. As in etcd, host and port are part of the file's name: {@code
+     * unix://localhost:2379} is the file {@code localhost:2379}.
      */
     public String path() {
         String authority = url.getRawAuthority() == null ? "" : url.getRawAuthority();

@@ -8,15 +8,15 @@ public interface PageHandler {
     /**
      * Serves a request of any method.
      *
-     * <p>Thread: the event loop that owns the connection. Blocks: never; work that takes long goes elsewhere.
+     * <p>Thread: the event loop that owns the connection. Blocks: never; slow work must run on another thread.
      *
-     * @param answer takes the page, once, now or later, on any thread
+     * @param answer receives the response, once, now or later, on any thread
      */
     void serve(PageRequest request, Consumer<Page> answer);
 
     /**
-     * Returns how large a body the page takes, in bytes. A larger one is refused before the page sees the request; with
-     * 0 bodies are dropped, and the page is served at once.
+     * Returns the maximum request body size in bytes. A larger body is rejected before the handler sees the request. If
+     * this is 0, bodies are discarded and the page is served immediately.
      */
     default int maxBodyBytes() {
         return 0;

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param method the HTTP method, in upper case
  * @param path the decoded path, without the query
- * @param query the decoded parameters, each with its values in the order in which they came; one without {@code =} has
- *     the empty value
- * @param headers finds the first value of a request header by its lower-case name; gives null where there is none
+ * @param query the decoded parameters, each with its values in the order in which they appeared; one without {@code =}
+ *     has the empty value
+ * @param headers finds the first value of a request header by its lower-case name; returns null if it is absent
  * @param loop runs tasks on the event loop that owns the connection
- * @param body as much as the page takes, see {@link PageHandler#maxBodyBytes}; never changed by anyone
- * @param client who asks
+ * @param body the body, limited by {@link PageHandler#maxBodyBytes}; must not be modified
+ * @param client the requesting client
  */
 public record PageRequest(
         String method,
@@ -35,17 +35,18 @@ public record PageRequest(
      * The other end of the connection.
      *
      * @param address for logs: {@code host:port}, or the path of a Unix domain socket
-     * @param whenGone takes tasks that run on the event loop when the client has gone before its answer
-     * @param identity tells who asks by the request's token, on any thread, as {@link Call#identity} does for a call
+     * @param whenGone registers tasks that run on the event loop if the client disconnects before the response
+     * @param identity resolves the caller from the request's token, on any thread, as {@link Call#identity} does for a
+     *     call
      */
     public record Client(String address, Consumer<Runnable> whenGone, Supplier<Identity> identity) {
-        /** Makes a client of whom nothing is known but where it is. */
+        /** Creates an anonymous client with a known address. */
         public Client(String address, Consumer<Runnable> whenGone) {
             this(address, whenGone, Identity::anonymous);
         }
     }
 
-    /** Makes a request without a body, of a client that nothing is known of. */
+    /** Creates a request without a body from an unknown client. */
     public PageRequest(
             String method,
             String path,

@@ -2,10 +2,7 @@ package dev.quoin.api.transport;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The operational pages for people and probes, such as {@code /health}, which stand beside the API. Safe for use by any
- * thread.
- */
+/** The operational HTTP endpoints, such as {@code /health}, that are served alongside the API. Thread-safe. */
 @FunctionalInterface
 public interface Pages {
     /** No pages. */
@@ -15,10 +12,10 @@ public interface Pages {
     @Nullable
     PageHandler page(String path);
 
-    /** Returns these pages, and behind them others. */
+    /** Returns pages that try these pages first and fall back to {@code others}. */
     default Pages or(Pages others) {
         Pages first = this;
-        // Not a lambda: the start cache holds none of an interface with constants.
+        // Not a lambda: the startup cache cannot hold lambdas of an interface with constants.
         return new Pages() {
             @Override
             public @Nullable PageHandler page(String path) {

@@ -4,19 +4,20 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigValues;
 
 /**
- * A client transport without a listener: pages of its own, served wherever clients are served over HTTP, behind the
- * operational pages. Chosen like any other transport, or by a bare flag of its own, beside one that speaks HTTP.
+ * A client transport without its own listener. It contributes pages to every HTTP client listener, and the operational
+ * pages take precedence. It is selected like any other transport, or by one of its bare flags, together with an HTTP
+ * transport.
  */
 public interface PagesProvider extends ClientTransportProvider {
     /**
-     * Makes the pages. They reach the store through the context's methods, as every client does.
+     * Creates the pages. They access the store through the context's methods, as every client does.
      *
      * @param context its listen URLs are those at which the pages are served; its pages are those of the node
      * @throws ConfigException naming the key and the value, when a value cannot be used
      */
     Pages pages(ConfigValues config, ClientTransportContext context);
 
-    /** Refuses: pages alone listen nowhere. */
+    /** Always throws, because pages have no listener of their own. */
     @Override
     default ClientTransport open(ConfigValues config, ClientTransportContext context) {
         throw new ConfigException(

@@ -1,10 +1,10 @@
 package dev.quoin.api.transport;
 
-/** Takes up streaming calls. */
+/** Accepts streaming calls. */
 @FunctionalInterface
 public interface StreamHandler {
     /**
-     * Takes up a call whose headers have come. No message is delivered before {@link Call#request}.
+     * Accepts a call whose headers have arrived. No message is delivered before {@link Call#request}.
      *
      * <p>Thread: the event loop that owns the call.
      *

@@ -1,18 +1,18 @@
 package dev.quoin.api.transport;
 
 /**
- * The failure of a transport. The message is one line that names the URL and the reason. It is shown to the operator as
- * it is.
+ * The failure of a transport. The message is one line that names the URL and the reason. It is shown to the operator
+ * verbatim.
  */
 public final class TransportException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Makes a failure with a message of one line. */
+    /** Creates an exception with a one-line message. */
     public TransportException(String message) {
         super(message);
     }
 
-    /** Makes a failure with a message of one line and its cause. */
+    /** Creates an exception with a one-line message and a cause. */
     public TransportException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -2,11 +2,11 @@ package dev.quoin.api.transport;
 
 import java.nio.ByteBuffer;
 
-/** Answers calls with one request and one response. */
+/** Handles calls with one request and one response. */
 @FunctionalInterface
 public interface UnaryHandler {
     /**
-     * Answers a call through {@link Call#complete} or {@link Call#fail}, now or later, from any thread.
+     * Responds to a call through {@link Call#complete} or {@link Call#fail}, now or later, from any thread.
      *
      * <p>Thread: the event loop that owns the call.
      *
