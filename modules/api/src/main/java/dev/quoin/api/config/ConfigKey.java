@@ -100,7 +100,7 @@ public record ConfigKey(
      * Parses a value of this key.
      *
      * @param flag the name of the flag for messages, without dashes
-     * @throws ConfigException naming the flag, the text and what was expected
+     * @throws ConfigException naming the flag, the text and the expected value
      */
     public Object read(String flag, String text) {
         Object value = type.parse(flag, text, choices);

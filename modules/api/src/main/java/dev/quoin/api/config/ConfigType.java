@@ -107,7 +107,7 @@ public enum ConfigType {
     /**
      * Parses a value.
      *
-     * @throws ConfigException naming the key, the text and what was expected
+     * @throws ConfigException naming the key, the text and the expected value
      */
     public Object parse(String key, String text, List<String> choices) {
         try {
