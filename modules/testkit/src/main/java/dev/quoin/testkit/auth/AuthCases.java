@@ -1,7 +1,7 @@
 package dev.quoin.testkit.auth;
 
-/** The cases share one harness. */
+/** Base interface of the test groups, which share one harness. */
 interface AuthCases {
-    /** The harness of this test. */
+    /** Returns the harness of the current test. */
     AuthHarness harness();
 }

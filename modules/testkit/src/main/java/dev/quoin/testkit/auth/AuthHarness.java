@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** One authenticator on a host in virtual time, with files in a folder of its own. */
+/** Runs one authenticator on a virtual-time host, with its files in a private directory. */
 public final class AuthHarness implements AutoCloseable {
-    /** Long enough that every provider has looked at its files again. */
+    /** Long enough for every provider to reload its files. */
     private static final Duration SOON = Duration.ofMinutes(2);
 
     private final AuthSubject subject;
@@ -24,12 +24,12 @@ public final class AuthHarness implements AutoCloseable {
     AuthHarness(AuthSubject subject, Path folder) throws IOException {
         this.subject = subject;
         this.folder = Files.createDirectories(folder.resolve("files"));
-        // The host's clock stands at a time of its own; certificates are made for the present.
+        // Set the simulated clock to the real time, because certificates are issued for the real time.
         host.skewWallClock(System.currentTimeMillis() - host.clock().wallMillis());
         authenticator = open(subject.configuration(this.folder));
     }
 
-    /** Opens another, which the caller closes. */
+    /** Opens another authenticator, which the caller must close. */
     Authenticator open(Map<String, String> configuration) {
         AuthContext context = new AuthContext(
                 host,
@@ -51,7 +51,7 @@ public final class AuthHarness implements AutoCloseable {
         return authenticator;
     }
 
-    /** Lets time pass until files have been read again. */
+    /** Advances virtual time until the files have been reloaded. */
     void soon() {
         host.simulation().runFor(SOON);
     }

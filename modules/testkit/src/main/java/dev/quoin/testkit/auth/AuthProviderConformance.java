@@ -17,7 +17,7 @@ public abstract class AuthProviderConformance
 
     private AuthHarness harness;
 
-    /** Is called by subclasses. */
+    /** Constructor for subclasses. */
     @SuppressWarnings("NullAway.Init") // JUnit calls open before each test
     protected AuthProviderConformance() {}
 

@@ -9,48 +9,45 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The description of a provider that the kit needs. A provider leaves the methods for features that it lacks as they
- * are here; the tests then check the absence of the feature.
+ * Describes the provider under test to the kit. If the provider lacks a feature, keep the default method; the tests
+ * then check that the feature is absent.
  */
 public interface AuthSubject {
-    /** The provider under test. */
+    /** Returns the provider under test. */
     AuthProvider provider();
 
-    /**
-     * A configuration that works, by key; what files it names lie in a folder that is empty before, and are written
-     * now.
-     */
+    /** Returns a valid configuration, by key, and writes the files that it names into the initially empty directory. */
     Map<String, String> configuration(Path folder) throws IOException;
 
-    /** Credentials that the provider recognises with that configuration, and the name that it must give. */
+    /** Returns credentials that the provider recognizes with that configuration, mapped to the expected user names. */
     default Map<Credentials, String> known(Path folder) throws IOException {
         return Map.of();
     }
 
-    /** Credentials that the provider must not recognise, beside the kit's own garbage. */
+    /** Returns credentials that the provider must not recognize, in addition to the kit's own invalid tokens. */
     default List<Credentials> strangers(Path folder) throws IOException {
         return List.of();
     }
 
-    /** Gives the files other content that is as good as before; empty where the provider reads no files. */
+    /** Returns a change that replaces the files with other valid content; empty if the provider reads no files. */
     default Optional<FileChange> renewal(Path folder) {
         return Optional.empty();
     }
 
-    /** Ways to make the files useless, as a torn or mixed-up replacement would. */
+    /** Returns changes that make the files unusable, as a partial or mismatched replacement would. */
     default List<FileChange> damages(Path folder) {
         return List.of();
     }
 
-    /** Configurations that must be refused, each with what the message must contain: a file, a key, a value. */
+    /** Returns invalid configurations, each mapped to the file, key or value that the error message must contain. */
     default Map<Map<String, String>, String> mistakes(Path folder) throws IOException {
         return Map.of();
     }
 
-    /** Does something to files. */
+    /** A modification of the provider's files. */
     @FunctionalInterface
     interface FileChange {
-        /** Does it. */
+        /** Applies the modification. */
         void make() throws IOException;
     }
 }

@@ -27,14 +27,14 @@ import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** An authority that a test makes for itself, with keys on the curve P-256. Safe for use by any thread. */
+/** A certificate authority for tests, with P-256 keys. Thread-safe. */
 public final class Authority {
     private static final AtomicLong SERIALS = new AtomicLong(System.nanoTime());
 
     private final X500Name name;
     private final PrivateKey key;
     private final X509Certificate certificate;
-    /** The certificates between this authority and the one at the top, its own first. */
+    /** The intermediate certificates from this CA up to, but excluding, the root. */
     private final List<X509Certificate> between;
 
     private Authority(String name, Instant from, Instant until) {
@@ -53,7 +53,7 @@ public final class Authority {
         }
     }
 
-    /** One that another one has made. */
+    /** Creates an intermediate CA. */
     Authority(Authority above, X509Certificate certificate, PrivateKey key) {
         this.name = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
         this.key = key;
@@ -63,7 +63,7 @@ public final class Authority {
     }
 
     /**
-     * One that is valid now.
+     * Creates a root CA that is currently valid.
      *
      * @param name its common name
      */
@@ -72,32 +72,32 @@ public final class Authority {
         return new Authority(name, now.minus(1, ChronoUnit.DAYS), now.plus(365, ChronoUnit.DAYS));
     }
 
-    /** One whose time is over. */
+    /** Creates a root CA that has expired. */
     public static Authority expired(String name) {
         Instant now = Instant.now();
         return new Authority(name, now.minus(365, ChronoUnit.DAYS), now.minus(1, ChronoUnit.DAYS));
     }
 
     /**
-     * Begins a certificate.
+     * Starts building a certificate.
      *
-     * @param commonName of its subject; empty for none
+     * @param commonName the subject's common name; empty for none
      */
     public CertificateRequest certificate(String commonName) {
         return new CertificateRequest(this, commonName);
     }
 
-    /** Returns the certificate that those who trust this authority keep. */
+    /** Returns this CA's certificate, for use in trust stores. */
     public X509Certificate certificate() {
         return certificate;
     }
 
-    /** The same as text for a file. */
+    /** Returns this CA's certificate in PEM format. */
     public String pem() {
         return PemText.of(certificate);
     }
 
-    /** A list of revoked certificates in DER, valid for a day. */
+    /** Returns a DER-encoded certificate revocation list that is valid for one day. */
     public byte[] revocationList(IssuedCertificate... revoked) {
         Instant now = Instant.now();
         X509v2CRLBuilder builder = new X509v2CRLBuilder(name, Date.from(now.minus(1, ChronoUnit.HOURS)));

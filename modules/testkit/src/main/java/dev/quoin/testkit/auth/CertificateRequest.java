@@ -21,8 +21,8 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 
 /**
- * A certificate to be. Without more it is valid for a day, for no host, and for servers and clients alike. For one
- * thread.
+ * Builds a certificate. By default it is valid for one day, names no host, and allows both server and client
+ * authentication. Not thread-safe.
  */
 public final class CertificateRequest {
     private final Authority authority;
@@ -46,7 +46,7 @@ public final class CertificateRequest {
         }
     }
 
-    /** Adds hosts: addresses, or DNS names, which may begin with a star. */
+    /** Adds IP addresses or DNS names. A DNS name may start with a wildcard. */
     public CertificateRequest hosts(String... more) {
         for (String host : more) {
             hosts.add(name(host));
@@ -63,37 +63,37 @@ public final class CertificateRequest {
         }
     }
 
-    /** Makes it one for servers only. */
+    /** Restricts the certificate to server authentication. */
     public CertificateRequest forServers() {
         purposes = new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
         return this;
     }
 
-    /** Makes it one for clients only. */
+    /** Restricts the certificate to client authentication. */
     public CertificateRequest forClients() {
         purposes = new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth};
         return this;
     }
 
-    /** Makes its time be over. */
+    /** Moves the validity period into the past. */
     public CertificateRequest expired() {
         from = Instant.now().minus(2, ChronoUnit.DAYS);
         until = Instant.now().minus(1, ChronoUnit.DAYS);
         return this;
     }
 
-    /** Gives it a key of another kind than one on the curve P-256. */
+    /** Uses the given key pair instead of a generated P-256 pair. */
     public CertificateRequest with(KeyPair other) {
         pair = other;
         return this;
     }
 
-    /** Signs it. */
+    /** Issues the certificate. */
     public IssuedCertificate issue() {
         return issue(new KeyUsage(KeyUsage.digitalSignature), false);
     }
 
-    /** Signs it as that of an authority, whose certificates may be used for no more than its own. */
+    /** Issues the certificate as an intermediate CA, whose key usage limits that of the certificates it issues. */
     public Authority issueAuthority() {
         IssuedCertificate issued = issue(new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign), true);
         return new Authority(authority, issued.certificate(), issued.key());

@@ -6,11 +6,9 @@ import dev.quoin.api.auth.Identity;
 import dev.quoin.api.auth.TlsMaterial;
 import java.util.Optional;
 
-/**
- * An authenticator for tests in clear text: it has no certificates, and everybody is anonymous. Safe for any thread.
- */
+/** A plaintext authenticator for tests: it has no certificates, and all callers are anonymous. Thread-safe. */
 public final class ClearText implements Authenticator {
-    /** Makes one without state. */
+    /** Creates a stateless instance. */
     public ClearText() {}
 
     @Override

@@ -20,9 +20,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests of who is recognised, and who is not. */
+/** Tests which credentials are recognized. */
 interface IdentityCases extends AuthCases {
-    /** Tokens that nobody gave out. */
+    /** Tokens that were never issued. */
     List<String> GARBAGE = List.of(
             "",
             " ",
@@ -49,7 +49,7 @@ interface IdentityCases extends AuthCases {
         });
     }
 
-    /** The core takes a user from a token only where the provider says that it was the token. */
+    /** The core attributes a user to a token only if the provider reports the token as the method. */
     @Test
     default void whetherATokenOrACertificateNamesTheUserIsTold() throws IOException {
         harness().subject().known(harness().folder()).keySet().stream()
@@ -63,7 +63,7 @@ interface IdentityCases extends AuthCases {
                 });
     }
 
-    /** As clients of gRPC send a token, and as those of HTTP spell it. */
+    /** gRPC clients send the bare token; HTTP clients add a {@code Bearer} prefix in any letter case. */
     @Test
     default void aTokenIsKnownWithTheWordBearerBeforeItInAnyCase() throws IOException {
         harness().subject().known(harness().folder()).forEach((credentials, name) -> {

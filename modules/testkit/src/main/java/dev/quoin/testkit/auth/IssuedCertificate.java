@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * A certificate and its key.
  *
- * @param issuers the certificates between it and the authority at the top, the nearest first
+ * @param issuers the intermediate certificates, nearest first, without the root
  */
 public record IssuedCertificate(X509Certificate certificate, PrivateKey key, List<X509Certificate> issuers) {
     /** Copies the list. */
@@ -21,27 +21,27 @@ public record IssuedCertificate(X509Certificate certificate, PrivateKey key, Lis
         issuers = List.copyOf(issuers);
     }
 
-    /** One that the authority at the top has made. */
+    /** Creates a certificate that was issued directly by the root CA. */
     public IssuedCertificate(X509Certificate certificate, PrivateKey key) {
         this(certificate, key, List.of());
     }
 
-    /** What is shown: the certificate, then its issuers. */
+    /** Returns the chain to present: the certificate, followed by its issuers. */
     public X509Certificate[] chain() {
         return Stream.concat(Stream.of(certificate), issuers.stream()).toArray(X509Certificate[]::new);
     }
 
-    /** The same as text for a file. */
+    /** Returns the chain in PEM format. */
     public String pem() {
         return Arrays.stream(chain()).map(PemText::of).collect(Collectors.joining());
     }
 
-    /** The key as text for a file. */
+    /** Returns the private key in PEM format. */
     public String keyPem() {
         return PemText.of(key);
     }
 
-    /** Writes both into a folder, as {@code name.crt} and {@code name.key}. */
+    /** Writes the chain and the key into a directory, as {@code name.crt} and {@code name.key}. */
     public IssuedCertificate write(Path folder, String name) throws IOException {
         Files.writeString(folder.resolve(name + ".crt"), pem());
         Files.writeString(folder.resolve(name + ".key"), keyPem());

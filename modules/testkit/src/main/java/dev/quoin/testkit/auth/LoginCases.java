@@ -20,15 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Users whom the provider knows by a token get into a node, and nobody else does. Skipped without {@code quoin-junit}
- * on the test path, and for providers that know no tokens. A provider's test implements it beside
- * {@link AuthProviderConformance}.
+ * Tests that a node admits exactly the users that the provider recognizes by token. Skipped without {@code quoin-junit}
+ * on the test path, and for providers that do not support tokens. A provider's test implements it in addition to {@link
+ * AuthProviderConformance}.
  */
 public interface LoginCases extends AuthSubject {
-    /** The header that clients over HTTP send. */
+    /** The header in which HTTP clients send the token. */
     String HEADER = "Authorization";
 
-    /** As long as users are not switched on, everybody is let in. */
+    /** While authentication is disabled, all requests are allowed. */
     @Test
     default void whereUsersAreOffTokensDoNoHarm(@TempDir Path folder) throws IOException {
         Map<String, String> tokens = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ public interface LoginCases extends AuthSubject {
         }
     }
 
-    /** The user need only be there; a password is not asked for. */
+    /** The user only has to exist; no password is required. */
     @Test
     default void whereUsersAreOnATokenLogsItsUserIn(@TempDir Path folder) throws IOException {
         Map<String, String> tokens = new LinkedHashMap<>();
@@ -59,7 +59,11 @@ public interface LoginCases extends AuthSubject {
         }
     }
 
-    /** @param tokens gets the tokens that the provider knows, and the users whom they name */
+    /**
+     * Starts a node with the provider.
+     *
+     * @param tokens receives the tokens that the provider recognizes, mapped to their users
+     */
     private LaunchedNode start(Path folder, Map<String, String> tokens, boolean users) throws IOException {
         NodeLauncher launcher = NodeLauncher.required();
         AuthProvider provider = provider();

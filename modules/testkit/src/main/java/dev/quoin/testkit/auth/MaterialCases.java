@@ -13,7 +13,7 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** TLS material that fits, and stays what it is while nothing changes. */
+/** Tests that TLS material is consistent, and stable while its files are unchanged. */
 interface MaterialCases extends AuthCases {
     @Test
     default void keysFitTheirCertificates() throws GeneralSecurityException {

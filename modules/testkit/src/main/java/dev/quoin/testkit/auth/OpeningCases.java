@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests of the opening of a provider, and of its refusals. */
+/** Tests opening a provider and rejecting invalid configurations. */
 interface OpeningCases extends AuthCases {
     @Test
     default void itHasANameADescriptionAndASpec() {

@@ -6,7 +6,7 @@ import java.security.PrivateKey;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.util.io.pem.PemObject;
 
-/** The content of PEM files. */
+/** Encodes objects in PEM format. */
 final class PemText {
     private PemText() {}
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/** Files that change while the node runs. Skipped for a provider that reads none. */
+/** Tests reloading files while the node runs. Skipped for a provider that reads no files. */
 interface ReloadCases extends AuthCases {
     @Test
     default void newFilesAreTakenWithAHigherVersion() throws IOException {

@@ -1,4 +1,4 @@
-/** The conformance kit for authentication providers, and certificates for tests, made when they are needed. */
+/** The conformance kit for authentication providers, and test certificates generated on demand. */
 @NullMarked
 package dev.quoin.testkit.auth;
 

@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revision the revision
  * @param deletion true when the key was deleted
- * @param kv the version that it made; for a deletion only key and mod revision
- * @param previous the version before, or null
+ * @param kv the new version; for a deletion, only the key and mod revision
+ * @param previous the previous version, or null
  */
 public record Change(
         long revision,
         boolean deletion,
         KeyValue kv,
         @Nullable KeyValue previous) {
-    /** The key. */
+    /** Returns the key. */
     public String key() {
         return kv.getKey().toStringUtf8();
     }

@@ -7,10 +7,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** All versions of all keys, and what each revision did. Nothing is ever given up. */
+/** Stores all versions of all keys and the changes of each revision. Nothing is ever discarded. */
 final class KeyHistory {
     private final NavigableMap<String, List<KeyValue>> versions = new TreeMap<>();
-    /** By revision, from the second on: a store without changes is at the first. */
+    /** The changes of each revision, starting at 2, because an empty store is at revision 1. */
     private final List<List<Change>> revisions = new ArrayList<>();
 
     long revision() {
@@ -21,7 +21,7 @@ final class KeyHistory {
         return revision <= 1 || revision > revision() ? List.of() : revisions.get((int) revision - 2);
     }
 
-    /** Makes a revision, unless there is no change. */
+    /** Adds a revision, unless the list of changes is empty. */
     void add(List<Change> changes) {
         if (changes.isEmpty()) {
             return;
@@ -32,7 +32,7 @@ final class KeyHistory {
         }
     }
 
-    /** The version of a key that was in force at a revision, or null. */
+    /** Returns the version of a key that was current at a revision, or null. */
     @Nullable
     KeyValue at(String key, long revision) {
         return inForce(versions.getOrDefault(key, List.of()), revision);

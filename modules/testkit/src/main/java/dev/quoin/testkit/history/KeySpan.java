@@ -3,15 +3,15 @@ package dev.quoin.testkit.history;
 import com.google.protobuf.ByteString;
 
 /**
- * A key, or a range of keys, as requests name it. Keys are text.
+ * A key or key range, as specified in requests. Keys are strings.
  *
  * @param from the first key
- * @param end the first key behind the range; empty for a single key, a zero byte for no end
+ * @param end the exclusive end of the range; empty for a single key, a zero byte for no upper bound
  */
 public record KeySpan(String from, String end) {
     private static final String ENDLESS = "\0";
 
-    /** Reads the span of a request. */
+    /** Creates a span from a request's key and range end. */
     public static KeySpan of(ByteString key, ByteString rangeEnd) {
         return new KeySpan(key.toStringUtf8(), rangeEnd.toStringUtf8());
     }

@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The one log that all members of a cluster must have. The first member to apply an index decides what lies there, and
- * that nothing lies at the indexes that it has left out; each further one must apply the same in the same term. The
- * ledger carries requests out on a {@link ReferenceStore} as they become known. It also checks that no put is applied
- * twice, for which the values of all puts must differ.
+ * The single log on which all members of a cluster must agree. The first member to apply an index determines its entry,
+ * and that the indexes it skipped are empty. Every other member must apply the same entry with the same term. The
+ * ledger applies each new request to a {@link ReferenceStore}. It also checks that no put is applied twice, which
+ * requires all puts to have distinct values.
  */
 public final class Ledger {
     private final Violations violations;
@@ -33,22 +33,22 @@ public final class Ledger {
 
     private record Holder(long leader, String member) {}
 
-    /** Makes an empty ledger. */
+    /** Creates an empty ledger. */
     public Ledger(Violations violations) {
         this.violations = violations;
     }
 
-    /** Told of each request once, when the first member is about to apply it. */
+    /** Sets a listener that is called once per request, just before the first member applies it. */
     public void onRequest(Consumer<InternalRaftRequest> listener) {
         onRequest = listener;
     }
 
-    /** Returns the store that the requests so far make of an empty one. */
+    /** Returns the reference store, with all requests so far applied. */
     public ReferenceStore store() {
         return store;
     }
 
-    /** The last index that any member has applied. */
+    /** Returns the last index that any member has applied. */
     public long lastIndex() {
         return entries.isEmpty() ? 0 : entries.lastKey();
     }
@@ -58,7 +58,7 @@ public final class Ledger {
         return leaders.size();
     }
 
-    /** A member is about to apply a request, or an entry without one. */
+    /** Records that a member is about to apply a request or an empty entry. */
     public void command(String member, long index, long term, byte[] command) {
         if (!isNew(member, index, term, command) || command.length == 0) {
             return;
@@ -70,9 +70,9 @@ public final class Ledger {
     }
 
     /**
-     * A member has applied a membership change.
+     * Records that a member has applied a membership change.
      *
-     * @return whether it is the first one
+     * @return true if it is the first member to do so
      */
     public boolean change(String member, long index, long term, MemberChange change, boolean accepted) {
         String text = change.kind() + " " + change.memberId() + (accepted ? " " : " rejected ");
@@ -82,12 +82,12 @@ public final class Ledger {
         return isNew(member, index, term, content);
     }
 
-    /** A member has applied the end of a joint configuration. */
+    /** Records that a member has applied the end of a joint configuration. */
     public void membership(String member, long index, long term) {
         isNew(member, index, term, new byte[] {0});
     }
 
-    /** A member knows a leader of a term. */
+    /** Records the leader that a member knows for a term. */
     public void leader(String member, long term, long leader) {
         if (leader == 0) {
             return;
@@ -100,10 +100,10 @@ public final class Ledger {
     }
 
     /**
-     * A member leads a term. After a restart it must not lead the same term again: it may have lost entries of it that
-     * others hold.
+     * Records that a member is the leader of a term. After a restart it must not lead the same term again, because it
+     * may have lost entries of that term that other members hold.
      *
-     * @param life tells the member's processes apart
+     * @param life identifies the member's process incarnation
      */
     public void leads(String member, long term, Object life) {
         Object known = lives.putIfAbsent(term, life);

@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Checks answers against the ledger: each answer is right at the revision that it names, and revisions respect real
- * time. If operation A was answered before operation B began, A's revision is smaller than B's when B writes, and not
- * greater when B reads. The two together are linearizability: the operations in the order of their revisions, each read
- * behind the write of its revision, are a sequential history that gives the same answers and contradicts no clock.
- * Serializable reads need only be right at some revision, and must not go back while the same process answers them.
+ * Checks responses against the ledger: each response must be correct at its revision, and revisions must respect
+ * real-time order. If operation A completed before operation B began, A's revision must be smaller than B's if B
+ * writes, and not greater if B reads. Together these conditions imply linearizability: ordering the operations by
+ * revision, with each read after the write of its revision, gives a sequential history that has the same responses and
+ * respects real time. Serializable reads need only be correct at some revision, which must not decrease while the same
+ * process serves them.
  */
 public final class Operations {
     private final Ledger ledger;
@@ -26,23 +27,23 @@ public final class Operations {
     private long floor = 1;
     private long answered;
 
-    /** Begins without operations. */
+    /** Creates a checker with an empty history. */
     public Operations(Ledger ledger, Violations violations) {
         this.ledger = ledger;
         this.violations = violations;
     }
 
-    /** An operation begins now; returns what its answer must not fall short of. */
+    /** Returns the minimum revision for the response to an operation that begins now. */
     public long begin() {
         return floor;
     }
 
-    /** Returns the number of answers that were checked. */
+    /** Returns the number of responses that were checked. */
     public long answered() {
         return answered;
     }
 
-    /** A put was answered. */
+    /** Checks the response to a put. */
     public void put(long began, PutRequest request, PutResponse response) {
         long revision = response.getHeader().getRevision();
         wrote(began, revision, request);
@@ -53,7 +54,7 @@ public final class Operations {
         violations.require(right, () -> "the answer to a put is wrong: " + request + response + changes);
     }
 
-    /** A deletion was answered. */
+    /** Checks the response to a deletion. */
     public void delete(long began, DeleteRangeRequest request, DeleteRangeResponse response) {
         long revision = response.getHeader().getRevision();
         KeySpan span = KeySpan.of(request.getKey(), request.getRangeEnd());
@@ -74,7 +75,7 @@ public final class Operations {
         violations.require(right, () -> "the answer to a deletion is wrong: " + request + response + changes);
     }
 
-    /** A transaction was answered; one that puts different keys where its comparison holds, and else reads one. */
+    /** Checks the response to a transaction that puts distinct keys on success and reads one key on failure. */
     public void txn(long began, TxnRequest request, TxnResponse response) {
         long revision = response.getHeader().getRevision();
         if (response.getSucceeded()) {
@@ -94,7 +95,9 @@ public final class Operations {
                 revision);
     }
 
-    /** A range was answered; serializable ones begin with what their process answered before. */
+    /**
+     * Checks a range response. For a serializable read, {@code began} is the revision that its process last returned.
+     */
     public void range(long began, RangeRequest request, RangeResponse response) {
         long revision = response.getHeader().getRevision();
         if (request.getSerializable()) {

@@ -16,29 +16,29 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that a store must have after the requests of a log, computed in the plainest way. It knows the requests
- * that the clients of the simulator send: puts with a value, deletions, transactions over single keys without nesting,
- * leases, compactions; all others change no keys.
+ * The state that a store must have after the requests of a log, computed as simply as possible. It supports the
+ * requests that the clients of the simulator send: puts with a value, deletions, transactions over single keys without
+ * nesting, leases and compactions. All other requests change no keys.
  */
 public final class ReferenceStore {
     private final KeyHistory keys = new KeyHistory();
     private final Map<Long, Set<String>> leases = new TreeMap<>();
     private long compacted;
 
-    /** Makes an empty store, at revision 1. */
+    /** Creates an empty store at revision 1. */
     public ReferenceStore() {}
 
-    /** The revision of the last change. */
+    /** Returns the revision of the last change. */
     public long revision() {
         return keys.revision();
     }
 
-    /** The revision up to which history may be gone, 0 at first. */
+    /** Returns the compaction revision, initially 0. */
     public long compacted() {
         return compacted;
     }
 
-    /** The leases in force. */
+    /** Returns the IDs of the active leases. */
     public Set<Long> leases() {
         return leases.keySet();
     }
@@ -48,17 +48,17 @@ public final class ReferenceStore {
         return keys.changes(revision);
     }
 
-    /** A key's version at a revision, or null. */
+    /** Returns a key's version at a revision, or null. */
     public @Nullable KeyValue at(String key, long revision) {
         return keys.at(key, revision);
     }
 
-    /** All that was in force at a revision, in the order of the keys. */
+    /** Returns the key-value pairs in a span at a revision, in key order. */
     public List<KeyValue> range(KeySpan span, long revision) {
         return keys.range(span, revision);
     }
 
-    /** Carries a request out. */
+    /** Applies a request. */
     void apply(InternalRaftRequest request) {
         List<Change> changes = new ArrayList<>();
         if (request.hasPut()) {

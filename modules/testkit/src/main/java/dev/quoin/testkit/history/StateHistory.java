@@ -4,7 +4,7 @@ import dev.quoin.protocol.rpc.HashKVResponse;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Members that have applied the same have the same state, whole and as {@code HashKV} sees it. */
+/** Checks that members with the same applied index have the same state, by full digest and by {@code HashKV}. */
 public final class StateHistory {
     private final Violations violations;
     private final Map<Long, Seen> states = new HashMap<>();
@@ -14,17 +14,17 @@ public final class StateHistory {
 
     private record HashOf(long revision, long compacted) {}
 
-    /** Begins without states. */
+    /** Creates a checker with an empty history. */
     public StateHistory(Violations violations) {
         this.violations = violations;
     }
 
-    /** A member's state after an index has this digest. */
+    /** Records the digest of a member's state at an applied index. */
     public void state(String member, long appliedIndex, long digest) {
         compare(states, appliedIndex, new Seen(digest, member), "state after index " + appliedIndex);
     }
 
-    /** A member answered a request for a hash. */
+    /** Records a member's response to a hash request. */
     public void hash(String member, HashKVResponse response) {
         HashOf what = new HashOf(response.getHashRevision(), response.getCompactRevision());
         compare(

@@ -2,13 +2,13 @@ package dev.quoin.testkit.history;
 
 import java.util.function.Supplier;
 
-/** Takes what checkers find. */
+/** Receives the violations that checkers find. */
 @FunctionalInterface
 public interface Violations {
-    /** A promise was broken; what follows in the same run means nothing any more. */
+    /** Reports a violated guarantee. Later results of the same run are meaningless. */
     void found(String what);
 
-    /** Reports a violation unless something holds. */
+    /** Reports a violation if the condition is false. */
     default void require(boolean holds, Supplier<String> otherwise) {
         if (!holds) {
             found(otherwise.get());

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Checks the events of one watch, over all streams on which it was resumed. It gets every change of its keys once and
- * in order. The changes of one revision come together, with the versions before them if those were asked for. None is
- * left out between two answers, or before a revision that progress was reported for.
+ * Checks the events of one watch, across all streams on which it was resumed. The watch must receive every change to
+ * its keys exactly once and in order. The changes of one revision must arrive together, with their previous versions if
+ * requested. No change may be skipped between two responses or before a progress notification.
  */
 public final class WatchHistory {
     private final String name;
@@ -23,9 +23,9 @@ public final class WatchHistory {
     private long cancelled;
 
     /**
-     * A watch of all changes from a revision on.
+     * Creates a checker for a watch that starts at a revision.
      *
-     * @param previous whether versions before were asked for
+     * @param previous true if the watch requested previous versions
      */
     public WatchHistory(String name, Ledger ledger, Violations violations, KeySpan span, long from, boolean previous) {
         this.name = name;
@@ -36,12 +36,12 @@ public final class WatchHistory {
         this.previous = previous;
     }
 
-    /** The revision from which on the watch knows nothing yet; where to resume. */
+    /** Returns the first revision that the watch has not seen, which is where it must resume. */
     public long next() {
         return next;
     }
 
-    /** Returns the number of events that came. */
+    /** Returns the number of events received. */
     public long events() {
         return events;
     }
@@ -51,12 +51,12 @@ public final class WatchHistory {
         return cancelled;
     }
 
-    /** Takes an answer on the watch, other than its creation. */
+    /** Checks a watch response other than the creation response. */
     public void received(WatchResponse response) {
         if (response.getCanceled()) {
             cancelled(response);
         } else if (response.getEventsCount() == 0) {
-            // Progress: nothing up to here is left out.
+            // Progress notification: no event up to this revision may be missing.
             through(response.getHeader().getRevision(), List.of());
         } else {
             events += response.getEventsCount();
@@ -66,7 +66,7 @@ public final class WatchHistory {
         }
     }
 
-    /** Returns true when all changes of its keys so far have come. */
+    /** Returns true if the watch has received all changes to its keys so far. */
     public boolean isComplete() {
         return expected(ledger.store().revision()).isEmpty();
     }
@@ -115,7 +115,7 @@ public final class WatchHistory {
     }
 
     private boolean isSame(Change change, Event event) {
-        // The version before may have been compacted meanwhile.
+        // The previous version may have been compacted in the meantime.
         boolean hadPrevious = event.hasPrevKv();
         KeyValue before = change.previous();
         boolean previousFits = hadPrevious

@@ -1,6 +1,5 @@
 /**
- * Checkers that hold what clients and members of a cluster saw against one reference, and name the promise that was
- * broken.
+ * Checkers that compare the observations of clients and members with one reference, and name the violated guarantee.
  */
 @NullMarked
 package dev.quoin.testkit.history;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Records land once, in order, and stay. */
+/** Tests that records are stored durably, exactly once and in order. */
 interface AppendCases extends LogCases {
     @Test
     default void positionsBeginAtOneAndHaveNoGaps() {
@@ -43,7 +43,7 @@ interface AppendCases extends LogCases {
         assertThat(LogHarness.append(after, "c")).isEqualTo(3);
     }
 
-    /** Three clients, each with eight appends under way: all land once, and nobody overtakes what was acknowledged. */
+    /** Three clients each have 8 appends in flight. Each is stored once, after all previously acknowledged records. */
     @Test
     default void manyAppendsAtATimeLandOnceEach() {
         List<SharedLog> clients =

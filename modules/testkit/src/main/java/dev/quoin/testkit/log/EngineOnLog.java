@@ -14,7 +14,7 @@ import dev.quoin.api.peer.MemberIdentity;
 import java.nio.file.Path;
 import java.util.Set;
 
-/** An engine whose members are given a simulated log, as a node gives them the one that the operator has chosen. */
+/** Wraps an engine so that its members use a simulated log in place of the one that an operator would configure. */
 record EngineOnLog(ConsensusProvider engine, SimulatedLog log) implements ConsensusProvider {
     @Override
     public String name() {

@@ -64,7 +64,7 @@ final class KitHost implements Host {
         throw new IllegalStateException(reason, cause);
     }
 
-    /** Returns why a node would have ended. */
+    /** Returns the fatal errors that would have terminated a node. */
     List<String> failures() {
         return List.copyOf(failures);
     }

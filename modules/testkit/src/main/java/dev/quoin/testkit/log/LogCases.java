@@ -1,6 +1,6 @@
 package dev.quoin.testkit.log;
 
-/** Where the tests of a log find it. */
+/** Base interface of the shared log test groups. */
 interface LogCases {
     /** Returns the log of this test, which is empty at first. */
     LogHarness harness();

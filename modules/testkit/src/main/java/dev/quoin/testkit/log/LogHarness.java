@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** One empty log, its clients, and what the tests do with them. */
+/** Manages one initially empty log and its clients, and provides helpers for tests. */
 public final class LogHarness implements AutoCloseable {
     private static final long CLUSTER = 0xc1;
     private static final int MAX_BYTES = 1 << 20;
@@ -75,7 +75,7 @@ public final class LogHarness implements AutoCloseable {
         return reply.result();
     }
 
-    /** Reads up to a position, whatever the log gives at a time. */
+    /** Reads up to a position, in as many batches as needed. */
     static List<String> readUpTo(SharedLog log, long after, long last) {
         List<String> found = new ArrayList<>();
         for (long at = after; at < last; ) {

@@ -12,15 +12,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shared log in memory, for any number of clients. It is gone with the process. Answers come on the thread of the
- * caller, or on that of the append that a read waited for.
+ * An in-memory shared log for any number of clients. It does not survive the process. Completions run on the caller's
+ * thread or, for a waiting read, on the thread of the append that wakes it.
  */
 public final class MemoryLog {
     private final List<byte[]> records = new ArrayList<>();
     private final Map<Client, Waiting> waiting = new LinkedHashMap<>();
     private long first = 1;
 
-    /** An empty log. */
+    /** Creates an empty log. */
     public MemoryLog() {}
 
     private record Waiting(long after, int maxBytes, Completion<LogBatch> done) {}
@@ -35,12 +35,12 @@ public final class MemoryLog {
         return first + records.size() - 1;
     }
 
-    /** Returns how many records it holds. */
+    /** Returns the number of records in the log. */
     public synchronized int size() {
         return records.size();
     }
 
-    /** Loses all records behind a position, as a service does that was set up badly. */
+    /** Drops all records after a position, as a misconfigured service might. */
     public synchronized void loseBehind(long position) {
         int kept = (int) Math.max(0, position - first + 1);
         if (kept < records.size()) {
@@ -70,7 +70,7 @@ public final class MemoryLog {
         }
     }
 
-    /** Returns what is there, or null when the read has to wait. */
+    /** Returns the available records, or null if the read has to wait. */
     private synchronized @Nullable LogBatch readOrWait(
             Client client, long after, int maxBytes, Completion<LogBatch> done) {
         requireWhole(after);
@@ -152,7 +152,7 @@ public final class MemoryLog {
         }
     }
 
-    /** Something that is answered at once, or by somebody else where it returns null. */
+    /** An operation that returns its result immediately, or null if it will be completed later. */
     private interface Step<T> {
         @Nullable
         T run();

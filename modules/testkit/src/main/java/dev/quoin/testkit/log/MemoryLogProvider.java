@@ -9,11 +9,11 @@ import dev.quoin.api.log.SharedLogProvider;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Logs in memory, for nodes that run in one process. Those that give the same name share a log. */
+/** Provides in-memory logs for nodes in one process. Nodes that configure the same name share a log. */
 public final class MemoryLogProvider implements SharedLogProvider {
     private static final Map<String, MemoryLog> LOGS = new ConcurrentHashMap<>();
 
-    /** Is called by the ServiceLoader. */
+    /** Creates the provider. Called by the ServiceLoader. */
     public MemoryLogProvider() {}
 
     @Override

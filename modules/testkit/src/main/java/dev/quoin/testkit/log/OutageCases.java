@@ -9,7 +9,7 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The service is not there, or the log is closed. */
+/** Tests the behavior when the service is unreachable or the log is closed. */
 interface OutageCases extends LogCases {
     @Test
     default void itHasANameADescriptionAndASpec() {
@@ -47,7 +47,7 @@ interface OutageCases extends LogCases {
         assertThat(LogHarness.readUpTo(harness().open(), 0, 1)).containsExactly("a");
     }
 
-    /** What each client left behind would add up. A few threads may be shared by all. */
+    /** Threads leaked per client would accumulate. A few threads may be shared by all clients. */
     @Test
     default void noThreadsAreLeftBehind() {
         int before = Thread.activeCount();

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** When whom a simulated log does not answer. */
+/** Schedules the periods in which a simulated log is unreachable for one member or for all. */
 final class Outages {
     private static final long ALL = 0;
     private static final long MOST_PAUSE = 8_000_000_000L;
@@ -19,7 +19,11 @@ final class Outages {
 
     private record Outage(long begin, long end) {}
 
-    /** @param until when there are no more */
+    /**
+     * Creates a schedule.
+     *
+     * @param until the virtual time at which outages stop
+     */
     Outages(Simulation simulation, RandomGenerator random, long until) {
         this.simulation = simulation;
         this.random = random;

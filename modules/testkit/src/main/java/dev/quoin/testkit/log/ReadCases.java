@@ -8,7 +8,7 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Reads give what is there, and wait for what is not. */
+/** Tests that reads return the available records and wait for new ones. */
 interface ReadCases extends LogCases {
     @Test
     default void aReadWaitsForTheNextRecord() {

@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for the answer to a call, which comes once. */
+/** Waits for the result of a call, which must complete exactly once. */
 final class Reply<T> implements Completion<T> {
     private static final long PATIENCE_SECONDS = 60;
     private final CompletableFuture<T> answer = new CompletableFuture<>();
@@ -44,7 +44,7 @@ final class Reply<T> implements Completion<T> {
         }
     }
 
-    /** Returns why the call failed, or fails the test when it did not. */
+    /** Returns the call's failure, or fails the test if the call succeeded. */
     ClusterException failure() {
         try {
             throw new AssertionError("it did not fail: " + result());

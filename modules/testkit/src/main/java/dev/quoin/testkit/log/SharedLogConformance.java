@@ -27,17 +27,17 @@ import org.junit.jupiter.api.BeforeEach;
 public abstract class SharedLogConformance implements AppendCases, ReadCases, TrimCases, OutageCases {
     private LogHarness harness;
 
-    /** Is called by subclasses. */
+    /** Constructor for subclasses. */
     @SuppressWarnings("NullAway.Init") // JUnit calls open before each test
     protected SharedLogConformance() {}
 
     /** Returns the provider under test. */
     protected abstract SharedLogProvider provider();
 
-    /** Returns a configuration that names a log which nobody has used. Called once for each test. */
+    /** Returns a configuration that names an unused log. Called once for each test. */
     protected abstract Map<String, String> newLog();
 
-    /** Returns a configuration whose service nobody runs; empty for a log that needs none. */
+    /** Returns a configuration that names an unreachable service; empty if the log needs no service. */
     protected Map<String, String> unreachable() {
         return Map.of();
     }

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A member's way to a simulated log. */
+/** A member's connection to a simulated log. */
 final class SimulatedClient implements SharedLog {
     private static final int INBOX = 1024;
     private static final long PATIENCE = 400_000_000;
@@ -39,7 +39,7 @@ final class SimulatedClient implements SharedLog {
         this.agent = host.startAgent("log-client", INBOX, () -> {});
     }
 
-    /** A call that is answered once, whatever comes first. */
+    /** A call that completes exactly once, with whichever outcome occurs first. */
     private final class Request<T> implements Completion<T> {
         private final Completion<T> done;
 
@@ -66,7 +66,7 @@ final class SimulatedClient implements SharedLog {
             }
         }
 
-        /** The answer does not come, and the client gives up after a while. */
+        /** Drops the response, so that the client times out. */
         void lost() {
             agent.schedule(PATIENCE, () -> failed(Reason.TIMEOUT, "the log did not answer"));
         }
@@ -105,12 +105,12 @@ final class SimulatedClient implements SharedLog {
     private void arrive(long known, List<byte[]> records, Request<Long> request) {
         switch (random.nextInt(ODDS)) {
             case 0 -> {
-                // Taken, and never acknowledged.
+                // Appended, but never acknowledged.
                 request.lost();
                 log.append(known, records, new Ignored());
             }
             case 1 -> {
-                // Held up on its way, also beyond the end of the process.
+                // Delayed in transit, possibly until after the process has exited.
                 request.lost();
                 Duration delay = Duration.ofNanos(random.nextLong(MOST_DELAY.toNanos()));
                 simulation.after(delay, () -> log.append(known, records, new Ignored()));
@@ -135,7 +135,7 @@ final class SimulatedClient implements SharedLog {
         }
     }
 
-    /** A read that waits learns that the connection is gone. */
+    /** Fails a waiting read once the connection is lost. */
     private void watch(Request<LogBatch> request) {
         if (!open.contains(request)) {
             return;
@@ -170,16 +170,16 @@ final class SimulatedClient implements SharedLog {
         }
     }
 
-    /** Nobody waits for the answer. */
+    /** Discards the result. */
     private record Ignored() implements Completion<Long> {
         @Override
         public void done(Long position) {
-            // Nobody hears it.
+            // The result is not needed.
         }
 
         @Override
         public void failed(ClusterException cause) {
-            // Nobody hears it.
+            // The result is not needed.
         }
     }
 }

@@ -11,8 +11,8 @@ import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 
 /**
- * A shared log in virtual time, for the members of one simulated cluster. Requests and answers take time. Now and then
- * an answer is lost, an append lands late or in two pieces, or the log is not reached.
+ * A shared log in virtual time, for the members of one simulated cluster. Requests and responses have latency.
+ * Occasionally a response is lost, an append is stored late or in two parts, or the log is unreachable.
  */
 public final class SimulatedLog {
     private final Simulation simulation;
@@ -30,33 +30,33 @@ public final class SimulatedLog {
     }
 
     /**
-     * A log that lies on the machines of the founding members: a member reaches it as long as it reaches a majority of
-     * them. So it fails where an engine with a log of its own would.
+     * Creates a log that is colocated with the initial members: a member can reach it while it can reach a majority of
+     * them. The log is therefore unavailable whenever an engine with its own replicated log would be.
      */
     public static SimulatedLog besideMembers(Simulation simulation) {
         return new SimulatedLog(simulation, false, Duration.ZERO);
     }
 
     /**
-     * A log on machines of its own. Members lose the way to it now and then, one or all of them.
+     * Creates a log on separate machines. Occasionally one member or all members lose their connection to it.
      *
-     * @param outages until when that happens, from the beginning of the simulation
+     * @param outages how long outages occur, from the start of the simulation
      */
     public static SimulatedLog apart(Simulation simulation, Duration outages) {
         return new SimulatedLog(simulation, true, outages);
     }
 
-    /** Returns the engine as the members of this cluster open it: on this log. */
+    /** Wraps an engine so that the members of this cluster open it on this log. */
     public ConsensusProvider under(ConsensusProvider engine) {
         return new EngineOnLog(engine, this);
     }
 
-    /** Returns the log itself, to look at it and to damage it. */
+    /** Returns the underlying log, for inspection and fault injection. */
     public MemoryLog content() {
         return log;
     }
 
-    /** Returns a member's way to the log. */
+    /** Returns a member's client of the log. */
     public SharedLog client(ConsensusContext context) {
         if (keepers.isEmpty()) {
             keepers = context.bootstrap().initialMembers().stream()

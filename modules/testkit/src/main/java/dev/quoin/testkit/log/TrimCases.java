@@ -6,7 +6,7 @@ import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.log.SharedLog;
 import org.junit.jupiter.api.Test;
 
-/** What is trimmed is gone, and the rest stays where it is. */
+/** Tests that trimmed records are gone and the rest keep their positions. */
 interface TrimCases extends LogCases {
     @Test
     default void aReaderLearnsWhereATrimmedLogBegins() {

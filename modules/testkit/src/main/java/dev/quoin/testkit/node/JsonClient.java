@@ -20,7 +20,7 @@ public final class JsonClient implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
     private final URI node;
 
-    /** A client of one node. */
+    /** Creates a client of one node. */
     public JsonClient(URI node) {
         this.node = node;
     }
@@ -28,15 +28,15 @@ public final class JsonClient implements AutoCloseable {
     /**
      * Puts a key.
      *
-     * @param headers names and values in turn
-     * @return the status of the answer, 200 where it was done
+     * @param headers alternating names and values
+     * @return the HTTP status code, 200 on success
      */
     public int put(String key, String value, String... headers) {
         String body = "{\"key\":\"" + base64(key) + "\",\"value\":\"" + base64(value) + "\"}";
         return post("/v3/kv/put", body, headers).statusCode();
     }
 
-    /** Returns the value of a key, empty where there is none. */
+    /** Returns the value of a key, or an empty string if it does not exist. */
     public String get(String key) {
         HttpResponse<String> answer = post("/v3/kv/range", "{\"key\":\"" + base64(key) + "\"}");
         if (answer.statusCode() != OK) {

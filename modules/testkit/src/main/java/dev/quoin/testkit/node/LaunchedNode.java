@@ -4,10 +4,10 @@ import java.net.URI;
 
 /** A node that serves clients. */
 public interface LaunchedNode extends AutoCloseable {
-    /** Returns where it serves gRPC and JSON. */
+    /** Returns the URL that serves gRPC and JSON. */
     URI clientUrl();
 
-    /** Ends it in order. Its data stays. */
+    /** Shuts the node down gracefully and keeps its data. */
     @Override
     void close();
 }

@@ -11,19 +11,22 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 
-/** Starts nodes in this process. The artifact {@code quoin-junit} has one, which the JDK's ServiceLoader finds. */
+/**
+ * Starts nodes in this process. The artifact {@code quoin-junit} provides an implementation, which the JDK's
+ * ServiceLoader finds.
+ */
 public interface NodeLauncher {
     /**
-     * Starts a node that is alone, and waits until it serves.
+     * Starts a single-member cluster and waits until it serves requests.
      *
-     * @param dataFolder has its data, also from an earlier start
-     * @param plugin is known to the node besides those on the path; flags choose it
-     * @param flags as on a command line
-     * @param users whom the cluster knows, without passwords; with at least one, nobody else may do anything
+     * @param dataFolder the data directory, which may hold data from an earlier start
+     * @param plugin a plugin to offer in addition to those on the path; the flags select it
+     * @param flags the command-line flags
+     * @param users the users to create, without passwords; if there are any, all other callers are denied
      */
     LaunchedNode start(Path dataFolder, Provider plugin, List<String> flags, Set<String> users);
 
-    /** Returns the launcher that is there, and skips the test where there is none. */
+    /** Returns the available launcher, or skips the test if there is none. */
     static NodeLauncher required() {
         Optional<NodeLauncher> found = ServiceLoader.load(NodeLauncher.class, NodeLauncher.class.getClassLoader())
                 .findFirst();

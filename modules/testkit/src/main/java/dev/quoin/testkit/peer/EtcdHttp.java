@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** One connection of HTTP/1.1, as far as members need it, on a socket that blocks. */
+/** A blocking HTTP/1.1 connection that implements as much as etcd's peer protocol needs. */
 public final class EtcdHttp implements Closeable {
     private final Socket socket;
     private final DataInputStream in;
@@ -27,31 +27,31 @@ public final class EtcdHttp implements Closeable {
     }
 
     /**
-     * The beginning of a request or of an answer.
+     * The head of a request or response.
      *
-     * @param line the first one
-     * @param headers by their lower-case names
+     * @param line the request line or status line
+     * @param headers the headers, by lower-case name
      */
     public record Head(String line, Map<String, String> headers) {
         String word(int at) {
             return line.split(" ", 3)[at];
         }
 
-        /** Returns the status of an answer. */
+        /** Returns the status code of a response. */
         public int status() {
             return Integer.parseInt(word(1));
         }
 
-        /** Returns a header; empty where there is none. */
+        /** Returns a header's value, or an empty string if it is absent. */
         public String header(String name) {
             return headers.getOrDefault(name, "");
         }
     }
 
     /**
-     * Reads the next beginning.
+     * Reads the next request or response head.
      *
-     * @throws EOFException when the other side has ended the connection
+     * @throws EOFException if the peer has closed the connection
      */
     public Head head() throws IOException {
         String first = line();
@@ -74,7 +74,7 @@ public final class EtcdHttp implements Closeable {
         return line.toString(ISO_8859_1).stripTrailing();
     }
 
-    /** Reads the whole body behind a beginning. */
+    /** Reads the whole body that follows a head. */
     public byte[] body(Head head) throws IOException {
         if (!head.header("transfer-encoding").equals("chunked")) {
             String length = head.header("content-length");
@@ -97,7 +97,7 @@ public final class EtcdHttp implements Closeable {
         return Integer.parseInt(line(), 16);
     }
 
-    /** Writes a beginning, without a body. */
+    /** Writes a head without a body. */
     public void write(String first, String... headers) throws IOException {
         StringBuilder text = new StringBuilder(first).append("\r\n");
         for (String header : headers) {
@@ -106,20 +106,20 @@ public final class EtcdHttp implements Closeable {
         write(text.append("\r\n").toString().getBytes(ISO_8859_1));
     }
 
-    /** Writes bytes as they are. */
+    /** Writes raw bytes. */
     public void write(byte[] bytes) throws IOException {
         out.write(bytes);
         out.flush();
     }
 
-    /** The next message of a stream: its length, and itself. */
+    /** Reads the next length-prefixed message of a stream. */
     public byte[] message() throws IOException {
         byte[] message = new byte[(int) in.readLong()];
         in.readFully(message);
         return message;
     }
 
-    /** The next byte. */
+    /** Reads the next byte. */
     public int octet() throws IOException {
         return in.readUnsignedByte();
     }

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a peer transport keeps to that speaks the language of etcd. Extend it beside {@link PeerTransportConformance},
- * and name the provider. {@code docs/spi/transports.md} has the rules.
+ * The conformance kit for peer transports that support etcd's peer protocol. Extend it in addition to {@link
+ * PeerTransportConformance}, and name the provider. {@code docs/spi/transports.md} has the rules.
  */
 public abstract class EtcdLanguageConformance {
     private static final long CLUSTER = PeerHarness.CLUSTER;
@@ -43,11 +43,11 @@ public abstract class EtcdLanguageConformance {
     private PeerHarness harness;
     private EtcdNeighbour etcd;
 
-    /** Is called by subclasses. */
+    /** Constructor for subclasses. */
     @SuppressWarnings("NullAway.Init") // JUnit calls open before each test
     protected EtcdLanguageConformance() {}
 
-    /** The transport under test. */
+    /** Returns the provider under test. */
     protected abstract PeerTransportProvider provider();
 
     @BeforeEach
@@ -77,7 +77,7 @@ public abstract class EtcdLanguageConformance {
         }
     }
 
-    /** A Quoin that knows the etcd, and has found out that it is one. */
+    /** Starts a Quoin member and waits until it has detected that its peer runs etcd. */
     private Running quoin() {
         Running quoin = harness.start(CLUSTER, 1);
         quoin.transport().setPeer(ETCD, List.of(etcd.url()));
@@ -158,7 +158,7 @@ public abstract class EtcdLanguageConformance {
         stream.write(sized(whole.toByteArray()));
         stream.write(new byte[] {1});
         stream.write(number(1));
-        // Torn anywhere, as networks do.
+        // Split at every byte, as a network might.
         for (byte octet : sized(second.toByteArray())) {
             stream.write(new byte[] {octet});
         }
@@ -211,7 +211,7 @@ public abstract class EtcdLanguageConformance {
         try (connection) {
             Head head = connection.head();
             assertThat(head.status()).isEqualTo(status);
-            // An etcd that cannot read this ends itself.
+            // etcd exits if it cannot parse this header.
             assertThat(head.header("x-server-version")).matches("3\\.\\d+\\.\\d+");
             assertThat(new String(connection.body(head), US_ASCII)).isEqualTo(text);
         }
@@ -280,7 +280,7 @@ public abstract class EtcdLanguageConformance {
         assertThat(PeerHarness.next(quoin.told().snapshots, "that it broke")).isEqualTo("head broken");
     }
 
-    /** The links change over by themselves, in either direction. */
+    /** The transport switches protocols automatically, in either direction. */
     @Test
     void aMemberThatComesBackAsAQuoinIsSpokenToAsOne() throws Exception {
         Running quoin = quoin();

@@ -17,15 +17,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * A member that is an etcd, as far as the other members see it: it serves the routes below {@code /raft} and asks for
- * them. What it says is written by a test, byte by byte, so that anything can be wrong with it.
+ * A fake etcd member, as its peers see it: it serves and requests the routes under {@code /raft}. A test writes its
+ * output byte by byte, and can therefore inject any fault.
  */
 public final class EtcdNeighbour implements AutoCloseable {
     private final long cluster;
     private final long id;
     private final ServerSocket listening;
     private final Set<Socket> accepted = ConcurrentHashMap.newKeySet();
-    /** Streams that the other member reads; by their route. */
+    /** The streams that the other member reads, one queue per route. */
     final BlockingQueue<EtcdHttp> messages = new LinkedBlockingQueue<>();
 
     final BlockingQueue<EtcdHttp> appends = new LinkedBlockingQueue<>();
@@ -33,13 +33,13 @@ public final class EtcdNeighbour implements AutoCloseable {
     final BlockingQueue<byte[]> posts = new LinkedBlockingQueue<>();
 
     final BlockingQueue<byte[]> snapshots = new LinkedBlockingQueue<>();
-    /** How streams are answered, in place of 200. */
+    /** If not empty, the status for stream requests instead of 200. */
     volatile String refusal = "";
 
     volatile String version = "3.7.1";
     volatile int snapshotStatus = 204;
 
-    /** Listens from now on. */
+    /** Creates the member and starts listening. */
     public EtcdNeighbour(long cluster, long id) {
         this.cluster = cluster;
         this.id = id;
@@ -51,7 +51,7 @@ public final class EtcdNeighbour implements AutoCloseable {
         Thread.ofVirtual().name("etcd-neighbour").start(this::accept);
     }
 
-    /** Where it listens. */
+    /** Returns the listen URL. */
     public URI url() {
         return URI.create("http://127.0.0.1:" + listening.getLocalPort());
     }
@@ -63,7 +63,7 @@ public final class EtcdNeighbour implements AutoCloseable {
                 accepted.add(socket);
                 Thread.ofVirtual().name("etcd-neighbour-connection").start(() -> serve(socket));
             } catch (IOException e) {
-                // It was closed.
+                // The server socket was closed.
             }
         }
     }
@@ -76,7 +76,7 @@ public final class EtcdNeighbour implements AutoCloseable {
                 goesOn = answer(connection, head);
             }
         } catch (EOFException | SocketException e) {
-            // The other side has had enough.
+            // The peer closed the connection.
         } catch (IOException | RuntimeException e) {
             closeQuietly(socket);
         }
@@ -86,15 +86,15 @@ public final class EtcdNeighbour implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            // Nobody reads it any more.
+            // The socket is no longer used.
         }
     }
 
-    /** Returns false once the connection belongs to somebody else. */
+    /** Handles a request. Returns false if the connection was closed or handed over to the test. */
     private boolean answer(EtcdHttp connection, Head head) throws IOException {
         String path = head.word(1);
         if (!head.line().endsWith("HTTP/1.1")) {
-            // As Go answers who begins with HTTP/2.
+            // Go's HTTP server responds like this to an HTTP/2 preface.
             connection.write("HTTP/1.1 400 Bad Request", "Connection: close", "Content-Length: 0");
             connection.close();
             return false;
@@ -133,7 +133,7 @@ public final class EtcdNeighbour implements AutoCloseable {
         return false;
     }
 
-    /** Dials another member as an etcd does, and asks for a stream. */
+    /** Dials another member as etcd does, and requests a stream. */
     public EtcdHttp dial(URI other, String route, long to) throws IOException {
         EtcdHttp connection = connect(other);
         connection.write("GET /raft/stream/" + route + "/" + Long.toHexString(id) + " HTTP/1.1", headers(cluster, to));
@@ -154,7 +154,7 @@ public final class EtcdNeighbour implements AutoCloseable {
         return new EtcdHttp(new Socket(other.getHost(), other.getPort()));
     }
 
-    /** What an etcd says of itself; the last one may be replaced. */
+    /** Returns the headers with which etcd identifies itself. The caller may replace the last one. */
     String[] headers(long ofCluster, long to) {
         return new String[] {
             "Host: other",
@@ -167,7 +167,7 @@ public final class EtcdNeighbour implements AutoCloseable {
         };
     }
 
-    /** As a process ends: with all its connections. */
+    /** Closes the listener and all accepted connections, as a process exit would. */
     @Override
     public void close() {
         try {

@@ -5,20 +5,20 @@ import dev.quoin.api.peer.Completion;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 
-/** The common part of all groups of tests of a peer transport. */
+/** Base interface of the peer transport test groups. */
 public interface PeerCases {
-    /** The members' cluster. */
+    /** The members' cluster ID. */
     long CLUSTER = PeerHarness.CLUSTER;
 
-    /** Returns the engine under test. */
+    /** Returns the harness of the current test. */
     PeerHarness harness();
 
-    /** A text as bytes. */
+    /** Encodes a string in UTF-8. */
     static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Completes a future. */
+    /** Returns a completion that completes the future. */
     static <T> Completion<T> completing(CompletableFuture<T> future) {
         return new Completion<>() {
             @Override

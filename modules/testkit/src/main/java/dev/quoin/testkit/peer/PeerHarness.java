@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Runs peer transports for tests, and ends them. */
+/** Starts peer transports for tests and closes them afterwards. */
 public final class PeerHarness implements AutoCloseable {
     static final int MAX_MESSAGE_BYTES = 2 << 20;
     static final long CLUSTER = 0xc1;
@@ -32,7 +32,7 @@ public final class PeerHarness implements AutoCloseable {
         this.provider = provider;
     }
 
-    /** One member: its transport and what it was told. */
+    /** A member's transport and the callbacks that it has received. */
     record Running(long id, URI url, PeerTransport transport, RecordingPeer told) {
         void knows(Running other) {
             transport.setPeer(other.id, List.of(other.url));
@@ -47,7 +47,7 @@ public final class PeerHarness implements AutoCloseable {
         return start(cluster, id, url, url);
     }
 
-    /** @param advertised where it says that it is reached */
+    /** Starts a member whose advertised URL may differ from its listen URL. */
     Running start(long cluster, long id, URI url, URI advertised) {
         PeerTransport transport = open(cluster, id, url, advertised);
         RecordingPeer told = new RecordingPeer();
@@ -55,7 +55,7 @@ public final class PeerHarness implements AutoCloseable {
         return new Running(id, url, transport, told);
     }
 
-    /** Not started. */
+    /** Opens a transport without starting it. */
     PeerTransport open(long cluster, long id, URI url) {
         return open(cluster, id, url, url);
     }
@@ -82,7 +82,7 @@ public final class PeerHarness implements AutoCloseable {
         }
     }
 
-    /** Sends until a message is taken, as a lane takes none before it is connected. */
+    /** Retries until the message is accepted, because a lane drops messages until it is connected. */
     static void sendUntilTaken(Running from, Running to, Lane lane, byte[] message) {
         long until = System.nanoTime() + PATIENCE.toNanos();
         while (!from.transport.send(to.id, lane, List.of(message))) {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Messages between members, and who gets them. */
+/** Tests the delivery of messages between members. */
 public interface PeerMessageCases extends PeerCases {
     @Test
     default void messagesOfALaneArriveWholeAndInOrder() throws InterruptedException {
@@ -72,14 +72,14 @@ public interface PeerMessageCases extends PeerCases {
         two.transport().close();
         assertThat(PeerHarness.next(one.told().unreachable, "that it is gone")).isEqualTo(2L);
         Running again = harness().start(CLUSTER, 2, two.url());
-        // What was taken may still be lost with the old connection, so it is sent until it arrives.
+        // An accepted message may still be lost with the old connection, so resend until it arrives.
         byte @Nullable [] arrived = null;
         for (int i = 0; i < 1000 && arrived == null; i++) {
             PeerHarness.sendUntilTaken(one, again, Lane.URGENT, bytes("back"));
             arrived = again.told().messages.poll(50, TimeUnit.MILLISECONDS);
         }
         assertThat(arrived).asString().isEqualTo("back");
-        // Once for each change of state.
+        // Unreachability is reported once per state change.
         assertThat(one.told().unreachable).isEmpty();
     }
 
@@ -106,7 +106,7 @@ public interface PeerMessageCases extends PeerCases {
                     .asString()
                     .isEqualTo("yes");
         }
-        // What it is set to later counts for more than what it said.
+        // A URL set later takes precedence over the advertised one.
         one.transport().setPeer(2, List.of(PeerHarness.freeUrl()));
         assertThat(PeerHarness.next(one.told().unreachable, "that it is not there"))
                 .isEqualTo(2L);

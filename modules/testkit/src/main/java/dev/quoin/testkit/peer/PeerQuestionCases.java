@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Questions to members, also of those who are none. */
+/** Tests peer RPCs, including those from non-members. */
 public interface PeerQuestionCases extends PeerCases {
     @Test
     default void aQuestionIsAnsweredAlsoToOneWhoIsNoMember() throws Exception {

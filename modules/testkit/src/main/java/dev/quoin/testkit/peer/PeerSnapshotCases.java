@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots on their way from member to member. */
+/** Tests snapshot transfer between members. */
 public interface PeerSnapshotCases extends PeerCases {
-    /** More than buffers on the way hold. */
+    /** A snapshot size that exceeds the buffers in transit. */
     int SNAPSHOT_BYTES = 5 << 20;
 
     @Test

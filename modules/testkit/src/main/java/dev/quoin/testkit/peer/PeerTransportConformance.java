@@ -11,11 +11,11 @@ import org.junit.jupiter.api.BeforeEach;
 public abstract class PeerTransportConformance implements PeerMessageCases, PeerSnapshotCases, PeerQuestionCases {
     private PeerHarness harness;
 
-    /** Is called by subclasses. */
+    /** Constructor for subclasses. */
     @SuppressWarnings("NullAway.Init") // JUnit calls open before each test
     protected PeerTransportConformance() {}
 
-    /** The transport under test. */
+    /** Returns the provider under test. */
     protected abstract PeerTransportProvider provider();
 
     @Override

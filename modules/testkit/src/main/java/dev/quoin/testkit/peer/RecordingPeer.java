@@ -13,10 +13,7 @@ import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/**
- * A member that writes down what its transport tells it. Questions are answered with what was asked, but for
- * {@code refuse} and {@code silent}.
- */
+/** A handler that records its transport's callbacks. It echoes RPCs, except {@code refuse} and {@code silent}. */
 final class RecordingPeer implements PeerHandler {
     final BlockingQueue<byte[]> messages = new LinkedBlockingQueue<>();
     final BlockingQueue<byte[]> ofEtcds = new LinkedBlockingQueue<>();

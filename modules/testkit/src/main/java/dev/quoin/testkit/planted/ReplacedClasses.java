@@ -6,20 +6,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Loads packages once more, with some of their classes replaced. The classes that are loaded anew see each other, and
- * nobody else sees them.
- */
+/** Reloads packages with some of their classes replaced. The reloaded classes are visible only to each other. */
 public final class ReplacedClasses extends ClassLoader {
     private final Map<String, byte[]> replaced;
     private final List<String> anew;
 
     /**
-     * Loads nothing yet.
+     * Creates a loader that loads classes on demand.
      *
-     * @param parent knows all classes as they are
-     * @param replaced the classes to take in place of the parent's, by name
-     * @param anew beginnings of the names of classes that are loaded once more
+     * @param parent the loader of the original classes
+     * @param replaced the replacement classes, by name
+     * @param anew the name prefixes of the classes to reload
      */
     public ReplacedClasses(ClassLoader parent, Map<String, byte[]> replaced, List<String> anew) {
         super(parent);

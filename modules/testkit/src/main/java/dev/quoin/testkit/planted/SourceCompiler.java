@@ -22,7 +22,11 @@ public final class SourceCompiler {
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     private final String classPath;
 
-    /** @param classPath where the classes are that the sources use */
+    /**
+     * Creates a compiler.
+     *
+     * @param classPath the class path to compile against
+     */
     public SourceCompiler(String classPath) {
         this.classPath = classPath;
     }
@@ -30,9 +34,9 @@ public final class SourceCompiler {
     /**
      * Compiles sources.
      *
-     * @param sources the text of each file, by its path below the source folder and without {@code .java}
-     * @return the classes by name, nested ones too
-     * @throws AssertionError with the compiler's words, if the sources do not compile
+     * @param sources the text of each file, by its path relative to the source directory and without {@code .java}
+     * @return the classes by name, including nested ones
+     * @throws AssertionError with the compiler's diagnostics, if the sources do not compile
      */
     public Map<String, byte[]> compile(Map<String, String> sources) {
         List<JavaFileObject> units = sources.entrySet().stream()
@@ -64,7 +68,7 @@ public final class SourceCompiler {
         }
     }
 
-    /** Keeps what the compiler writes. */
+    /** Collects the compiler's output in memory. */
     private static final class Memory extends ForwardingJavaFileManager<JavaFileManager> {
         private final Map<String, ByteArrayOutputStream> written = new HashMap<>();
 

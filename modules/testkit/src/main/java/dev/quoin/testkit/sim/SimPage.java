@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A request to an etcd on its way, and the page on its way back. */
+/** A simulated HTTP request to an etcd member, and its response. */
 final class SimPage {
     private static final int NOT_FOUND = 404;
 

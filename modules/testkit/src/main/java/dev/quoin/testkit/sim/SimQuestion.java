@@ -8,9 +8,7 @@ import java.net.URI;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A question on its way to another member, and the answer on its way back. What is lost is noticed when the time is up.
- */
+/** A simulated peer RPC. A lost request or response is detected by a timeout. */
 final class SimQuestion {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -73,7 +71,7 @@ final class SimQuestion {
     }
 
     private void finish(byte[] answer, @Nullable ClusterException cause) {
-        // A process that has ended learns of nothing.
+        // A terminated process receives no callbacks.
         if (over || asker.hasEnded()) {
             return;
         }

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Cursors stay within their bounds, whatever they are asked. */
+/** Tests that no operation moves a cursor outside its bounds. */
 public interface BoundsTests extends StorageFixture {
-    /** Every pair of bounds and every target over a small set of keys, of which every second is stored. */
+    /** Checks every pair of bounds and every seek target over a small key set, half of which is stored. */
     @Test
     default void everyBoundAndTarget() {
         TreeMap<String, String> stored = new TreeMap<>();
@@ -35,7 +35,7 @@ public interface BoundsTests extends StorageFixture {
         }
     }
 
-    /** The same in a transaction, where written, overwritten, removed and stored records mingle. */
+    /** Repeats the bounds check in a transaction that mixes new, overwritten, deleted and stored records. */
     @Test
     default void everyBoundAndTargetInTransaction() {
         TreeMap<String, String> expected = new TreeMap<>();
@@ -89,7 +89,7 @@ public interface BoundsTests extends StorageFixture {
         }
     }
 
-    /** A cursor that stands on no record says so, and can be placed again. */
+    /** An unpositioned cursor throws when it is read, and can be repositioned. */
     @Test
     default void cursorOffARecordRefusesToBeRead() {
         try (StorageBackend backend = open()) {
@@ -165,7 +165,7 @@ public interface BoundsTests extends StorageFixture {
         }
     }
 
-    /** Some steps with turns in them, until an end is reached. */
+    /** Takes a few steps in alternating directions, stopping at either end. */
     private static void walk(Cursor cursor, ModelCursor model) {
         for (int step = 0; model.stands() && step < 7; step++) {
             if (step % 3 == 2) {

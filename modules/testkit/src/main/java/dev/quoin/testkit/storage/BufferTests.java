@@ -9,9 +9,9 @@ import dev.quoin.api.storage.WriteTxn;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A buffer that was handed out stays as it is for as long as the contract says. */
+/** Tests that a returned buffer stays unchanged for as long as the contract requires. */
 public interface BufferTests extends StorageFixture {
-    /** Key and value of a record stay until the cursor moves, in a view before and after a sync. */
+    /** A record's key and value stay valid until the cursor moves, both before and after a sync. */
     @Test
     default void keyAndValueStayUntilTheCursorMoves() {
         try (StorageBackend backend = open()) {
@@ -26,7 +26,7 @@ public interface BufferTests extends StorageFixture {
         }
     }
 
-    /** The same in a transaction, over records that were stored and records that it wrote itself. */
+    /** Keys and values stay valid in a transaction, for both stored records and its own writes. */
     @Test
     default void keyAndValueStayInATransaction() {
         try (StorageBackend backend = open()) {
@@ -108,7 +108,7 @@ public interface BufferTests extends StorageFixture {
         return String.format("k%05d", i);
     }
 
-    /** Most are as long as a key, some lie outside an engine's pages. */
+    /** Returns a value. Most are as long as a key; some are too large for an engine's pages. */
     private static String value(int i) {
         return i % 10 == 9 ? String.format("v%05d", i).repeat(2000) : String.format("v%05d", i);
     }

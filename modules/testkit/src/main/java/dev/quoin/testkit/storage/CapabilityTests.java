@@ -15,7 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/** A capability that is declared works, and one that is not is refused. */
+/** Tests that declared capabilities work and undeclared ones are rejected. */
 public interface CapabilityTests extends StorageFixture {
     /** An engine without a capability throws, and does nothing. */
     @Test
@@ -32,7 +32,7 @@ public interface CapabilityTests extends StorageFixture {
         }
     }
 
-    /** A checkpoint is a store of its own, at the state of its making. */
+    /** A checkpoint is an independent store with the state at the time of its creation. */
     @Test
     default void checkpointOpensAtItsState() {
         Assumptions.assumeTrue(has(StorageCapability.CHECKPOINT), "no checkpoints");
@@ -64,13 +64,13 @@ public interface CapabilityTests extends StorageFixture {
         }
     }
 
-    /** Reclaiming gives back most of what deletions left, changes no record, and lets views and writes go on. */
+    /** Reclaiming returns most of the space freed by deletions and changes no record. Reads and writes still work. */
     @Test
     default void reclaimShrinksTheStore() {
         reclaimShrinks(ONE);
     }
 
-    /** The same, for a table that an engine may keep in another way. */
+    /** Reclaiming also works for a seldom-read table, which an engine may store differently. */
     @Test
     default void reclaimShrinksTheStoreOfASeldomReadTable() {
         reclaimShrinks(TWO);

@@ -11,10 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Another JVM with the class path, module path and flags of this one, talked to in lines. Ended for certain by its
- * close.
- */
+/** A child JVM with this JVM's class path, module path and flags, controlled by lines of text. Closing kills it. */
 final class ChildJvm implements AutoCloseable {
     private final Process process;
     private final BufferedReader output;
@@ -32,7 +29,7 @@ final class ChildJvm implements AutoCloseable {
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(argument -> !argument.startsWith("-agentlib") && !argument.startsWith("-javaagent"))
                 .forEach(command::add);
-        // It lives for seconds: the second compiler would double its CPU and never pay.
+        // The child runs for only seconds, so C2 would double its CPU time for no benefit.
         command.add("-XX:TieredStopAtLevel=1");
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));
@@ -43,7 +40,7 @@ final class ChildJvm implements AutoCloseable {
                 .start());
     }
 
-    /** The next line, or null when the process has ended. */
+    /** Returns the next output line, or null if the process has exited. */
     @Nullable
     String read() throws IOException {
         return output.readLine();
@@ -54,9 +51,9 @@ final class ChildJvm implements AutoCloseable {
         input.flush();
     }
 
-    /** Kills the JVM as the operating system does, without its own end. */
+    /** Kills the JVM forcibly, without a shutdown. */
     void kill() throws InterruptedException {
-        // by its handle, because the process object would close the streams, and with them what was said last
+        // Use the handle: Process.destroyForcibly would close the streams and lose the last output.
         process.toHandle().destroyForcibly();
         process.waitFor();
     }

@@ -11,9 +11,9 @@ import dev.quoin.api.storage.WriteTxn;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** Use after the end fails cleanly, and never takes the process with it. */
+/** Tests that use after close fails cleanly and never crashes the process. */
 public interface CloseTests extends StorageFixture {
-    /** Every method of a closed store. */
+    /** Every method of a closed store fails. */
     @Test
     default void closedStoreRefusesEverything() {
         StorageBackend backend = open();
@@ -28,7 +28,7 @@ public interface CloseTests extends StorageFixture {
         assertClosed(backend::stats);
     }
 
-    /** Every method of a closed view and its cursors. */
+    /** Every method of a closed view and of its cursors fails. */
     @Test
     default void closedViewRefusesEverything() {
         try (StorageBackend backend = open()) {
@@ -43,7 +43,7 @@ public interface CloseTests extends StorageFixture {
         }
     }
 
-    /** A closed cursor, while its view lives on. */
+    /** A closed cursor fails while its view remains usable. */
     @Test
     default void closedCursorRefusesEverything() {
         try (StorageBackend backend = open()) {
@@ -59,7 +59,7 @@ public interface CloseTests extends StorageFixture {
         }
     }
 
-    /** A transaction is over after its commit, and so are its cursors, over stored and over written records. */
+    /** A commit closes the transaction and its cursors, whether they are on stored or on newly written records. */
     @Test
     default void endedTransactionRefusesEverything() {
         try (StorageBackend backend = open()) {
@@ -82,10 +82,7 @@ public interface CloseTests extends StorageFixture {
         }
     }
 
-    /**
-     * Views that were left open fail after the close, can still be closed, and do not keep the store from being opened
-     * again.
-     */
+    /** Views left open fail after the store is closed, can still be closed, and do not prevent reopening it. */
     @Test
     default void whatIsLeftOpenFailsAfterClose() {
         StorageBackend backend = open();

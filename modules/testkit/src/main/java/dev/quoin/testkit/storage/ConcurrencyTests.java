@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Which thread may do what, while others do something else. */
+/** Tests concurrent access from several threads. */
 public interface ConcurrencyTests extends StorageFixture {
     /**
      * Readers on other threads always see the same sum, while the writer moves amounts between records of two tables.
@@ -101,7 +101,7 @@ public interface ConcurrencyTests extends StorageFixture {
         }
     }
 
-    /** An open view never holds up the writer or a sync, and an open transaction no reader. */
+    /** An open view never blocks the writer or a sync, and an open transaction never blocks a reader. */
     @Test
     default void viewsAndWriterDoNotWaitForEachOther() throws Exception {
         try (StorageBackend backend = open()) {
@@ -124,7 +124,7 @@ public interface ConcurrencyTests extends StorageFixture {
         }
     }
 
-    /** Closing the store while others read: they get an error, and the process lives. */
+    /** If the store is closed during reads, the readers get an error and the process survives. */
     @Test
     default void closeWhileOthersRead() throws Exception {
         try (ExecutorService threads = Executors.newFixedThreadPool(3)) {

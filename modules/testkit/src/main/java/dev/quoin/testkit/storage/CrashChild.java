@@ -14,13 +14,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The process that dies. Arguments: provider class, directory, seed, then configuration as {@code key=value}. Reads
- * commands in lines: {@code commit N}, {@code sync}; answers each commit and sync with a line.
+ * The process that crash tests kill. Its arguments are the provider class, directory, seed and {@code key=value}
+ * configuration. It reads the commands {@code commit N} and {@code sync}, one per line, and prints a line for each
+ * commit and sync.
  */
 final class CrashChild {
     private CrashChild() {}
 
-    /** Arguments for {@link #main}. */
+    /** Returns the arguments for {@link #main}. */
     static List<String> arguments(StorageFixture fixture, long seed) {
         List<String> arguments = new ArrayList<>(List.of(
                 fixture.provider().getClass().getName(), fixture.directory().toString(), Long.toString(seed)));

@@ -8,10 +8,7 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 
-/**
- * A sequence of commits that follows from a seed alone, so that the state after each is known to whoever knows the
- * index.
- */
+/** A sequence of commits determined by a seed, so that the expected state can be computed from the index. */
 final class CrashScript {
     private static final int KEYS = 200;
     private static final int MAX_WRITES = 30;
@@ -26,7 +23,7 @@ final class CrashScript {
         this.seed = seed;
     }
 
-    /** The state after the commit with an index. */
+    /** Returns the script at the state after the commit with this index. */
     static CrashScript at(long seed, long index) {
         CrashScript script = new CrashScript(seed);
         while (script.index < index) {
@@ -58,7 +55,7 @@ final class CrashScript {
             String key = "k" + random.nextInt(KEYS);
             boolean remove = random.nextInt(4) == 0;
             String value = index + ":" + "x".repeat(random.nextInt(MAX_VALUE));
-            // always both tables, so that half a commit shows
+            // Always write both tables, so that a partial commit is detected.
             for (Table table : List.of(StorageFixture.ONE, StorageFixture.TWO)) {
                 if (remove) {
                     table(table).remove(key);

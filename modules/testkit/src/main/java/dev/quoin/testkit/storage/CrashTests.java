@@ -9,9 +9,9 @@ import java.nio.file.Files;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The process dies: what was synced is there, of what was not a first part may be, and never half a commit. */
+/** Tests process crashes: synced commits survive, a prefix of the unsynced ones may, and no commit is partial. */
 public interface CrashTests extends StorageFixture {
-    /** Killed between two calls, with commits since the last sync. */
+    /** Kills the process between two calls, with unsynced commits. */
     @Test
     default void killAfterCommits() throws Exception {
         long seed = 11;
@@ -34,7 +34,7 @@ public interface CrashTests extends StorageFixture {
         }
     }
 
-    /** Killed in the midst of commits and syncs, several times over the same store. */
+    /** Kills the process during commits and syncs, several times on the same store. */
     @Test
     default void killAtAnyMoment() throws Exception {
         long seed = 12;
@@ -59,7 +59,7 @@ public interface CrashTests extends StorageFixture {
                     committed = Math.max(committed, number(line));
                 }
                 child.kill();
-                // what it still said before it died counts as well
+                // Output written before the kill also counts.
                 for (String line = child.read(); line != null; line = child.read()) {
                     synced = line.startsWith("synced ") ? number(line) : synced;
                 }
@@ -68,10 +68,7 @@ public interface CrashTests extends StorageFixture {
         }
     }
 
-    /**
-     * So much was committed since the last sync that the engine may have begun to write it of itself: then still whole
-     * commits only.
-     */
+    /** Commits enough without a sync that the engine may start flushing by itself. Commits must still be atomic. */
     @Test
     default void killAfterManyCommitsWithoutSync() throws Exception {
         long seed = 13;
@@ -87,7 +84,7 @@ public interface CrashTests extends StorageFixture {
         }
     }
 
-    /** Killed before anything was written, also before the first open came to its end. */
+    /** Kills the process before anything was written to a new store. */
     @Test
     default void killWhileNew() throws Exception {
         for (int round = 0; round < 2; round++) {

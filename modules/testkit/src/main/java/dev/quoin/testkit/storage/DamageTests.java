@@ -13,27 +13,27 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that damage files while the store is closed. Then {@code open}, or the first read that meets the damage, must
- * report it and name the store; or the damage touched nothing that matters, and every record is there. Wrong or missing
- * records without an error must never be.
+ * Tests that damage files while the store is closed. Either {@code open} or the first read that hits the damage must
+ * report it and name the store, or the damage must be harmless and leave every record intact. A store must never return
+ * wrong or missing records without an error.
  */
 public interface DamageTests extends StorageFixture {
     /**
-     * The number of bits that are flipped in each file, one at a time; {@code -Dquoin.kit.flips} sets another. Each
-     * costs an opening of the store.
+     * Returns the number of single-bit flips per file, which {@code -Dquoin.kit.flips} overrides. Each flip reopens the
+     * store.
      */
     default int flipsPerFile() {
         return Integer.getInteger("quoin.kit.flips", 20);
     }
 
-    /** One bit, anywhere in any file. */
+    /** Flips one bit anywhere in any file. */
     @Test
     default void flippedBits() throws IOException {
         Folder whole = prepare();
         Random random = new Random(5);
         whole.forEach((name, content) -> {
             for (int i = 0; i < flipsPerFile() && content.length > 0; i++) {
-                // the ends of a file are where its structure is
+                // Favor the ends of a file, which hold its metadata.
                 int at = switch (i % 3) {
                     case 0 -> random.nextInt(Math.min(content.length, 64));
                     case 1 -> content.length - 1 - random.nextInt(Math.min(content.length, 512));
@@ -46,7 +46,7 @@ public interface DamageTests extends StorageFixture {
         });
     }
 
-    /** The end of a file is gone. */
+    /** Truncates each file. */
     @Test
     default void truncatedFiles() throws IOException {
         Folder whole = prepare();
@@ -61,7 +61,7 @@ public interface DamageTests extends StorageFixture {
         });
     }
 
-    /** A page of a file is zeros, or what another page of it was. */
+    /** Overwrites a page of a file with zeros or with another of its pages. */
     @Test
     default void lostPages() throws IOException {
         Folder whole = prepare();
@@ -81,7 +81,7 @@ public interface DamageTests extends StorageFixture {
         });
     }
 
-    /** A file is gone. */
+    /** Deletes each file. */
     @Test
     default void missingFiles() throws IOException {
         Folder whole = prepare();
@@ -145,7 +145,7 @@ public interface DamageTests extends StorageFixture {
         try {
             backend.close();
         } catch (StorageException e) {
-            // a damaged store may be unable to sync; what was read of it is what counts here
+            // A damaged store may fail to sync. Only the reads matter here.
             assertThat(e.kind()).isIn(StorageException.Kind.CORRUPT, StorageException.Kind.IO);
         }
     }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a folder, held in memory by their relative names. */
+/** An in-memory copy of a directory's files, by relative name. */
 final class Folder {
     private final TreeMap<String, byte[]> files = new TreeMap<>();
 

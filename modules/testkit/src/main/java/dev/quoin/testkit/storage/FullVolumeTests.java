@@ -15,14 +15,16 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
- * A volume that becomes full costs nothing but time. For engines that go on after a sync without room; they implement
- * this beside the other tests. A volume of its own can have only who may mount file systems; others skip these tests.
+ * Tests that a full volume only delays writes and loses nothing. Implement this in addition to the other tests if the
+ * engine continues after a sync fails for lack of space. The tests are skipped if the user cannot mount file systems.
  */
 public interface FullVolumeTests extends StorageFixture {
     /** The size of the volume in mebibytes. */
     int MEGABYTES = 64;
 
-    /** Reads and commits go on without room. With room, the next sync takes what waited. */
+    /**
+     * Reads and commits continue on a full volume. After space is freed, the next sync persists the pending commits.
+     */
     @Test
     default void goesOnWithoutRoom() throws IOException {
         try (SmallVolume volume = mount()) {
@@ -50,7 +52,7 @@ public interface FullVolumeTests extends StorageFixture {
         }
     }
 
-    /** What was deleted makes room again, without anybody's help. */
+    /** Deletions free space without operator action. */
     @Test
     default void emptiedAndFilledAgain() throws IOException {
         try (SmallVolume volume = mount();
@@ -79,8 +81,8 @@ public interface FullVolumeTests extends StorageFixture {
     }
 
     /**
-     * The node keeps what is deleted in a table for the history, until a compaction deletes it there. So deletions need
-     * room for a while, and all of them together more than there is.
+     * A node keeps deleted records in a history table until compaction. Deletions therefore need space temporarily, and
+     * in total more than is free.
      */
     @Test
     default void deletesByWayOfTheHistory() throws IOException {
@@ -99,7 +101,7 @@ public interface FullVolumeTests extends StorageFixture {
         }
     }
 
-    /** How long an engine may take to notice that there is room. */
+    /** The time that an engine may take to notice free space. */
     Duration PATIENCE = Duration.ofSeconds(60);
 
     private static long syncWithRoom(StorageBackend backend) {
@@ -122,7 +124,7 @@ public interface FullVolumeTests extends StorageFixture {
         return volume.get();
     }
 
-    /** Commits of a mebibyte each, whose values nobody can compress. */
+    /** Writes commits of 1 MiB each, with incompressible values. */
     final class Filling {
         private static final int VALUES = 16;
         private static final int VALUE_BYTES = 64 << 10;

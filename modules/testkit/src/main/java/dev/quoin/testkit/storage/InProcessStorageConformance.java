@@ -22,11 +22,11 @@ public abstract class InProcessStorageConformance
                 IndexTests,
                 CloseTests,
                 CapabilityTests {
-    /** The folder with the stores of one test. */
+    /** The directory that holds the stores of one test. */
     @TempDir
     public Path folder;
 
-    /** Is called by subclasses. */
+    /** Constructor for subclasses. */
     @SuppressWarnings("NullAway.Init") // JUnit sets the folder
     protected InProcessStorageConformance() {}
 

@@ -7,9 +7,9 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
 import org.junit.jupiter.api.Test;
 
-/** The applied index belongs to the commit, and the durable index follows it with a sync. */
+/** Tests that each commit sets the applied index and each sync advances the durable index to it. */
 public interface IndexTests extends StorageFixture {
-    /** Before the first commit there is none. */
+    /** Both indexes are 0 before the first commit. */
     @Test
     default void newStoreIsAtZero() {
         try (StorageBackend backend = open()) {
@@ -39,7 +39,7 @@ public interface IndexTests extends StorageFixture {
         }
     }
 
-    /** A commit without writes moves the index, and so does one with the index of the one before. */
+    /** An empty commit advances the index, and a commit may repeat the previous index. */
     @Test
     default void indexMovesWithoutWrites() {
         try (StorageBackend backend = open()) {
@@ -56,7 +56,7 @@ public interface IndexTests extends StorageFixture {
         }
     }
 
-    /** An index that goes back is a mistake of the caller, and nothing is committed. */
+    /** A decreasing index is a caller error, and nothing is committed. */
     @Test
     default void smallerIndexIsRefused() {
         try (StorageBackend backend = open()) {

@@ -7,7 +7,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
 import org.junit.jupiter.api.Test;
 
-/** A cursor of a transaction stays usable while records come and go under it. */
+/** Tests that a transaction's cursor stays usable while records are added and deleted. */
 public interface IterationTests extends StorageFixture {
     /** Reads, removes and moves on, as a compaction does. */
     @Test
@@ -30,7 +30,7 @@ public interface IterationTests extends StorageFixture {
         }
     }
 
-    /** The same from the end. */
+    /** Deletes each record under the cursor while iterating backward. */
     @Test
     default void deletingUnderTheCursorBackward() {
         try (StorageBackend backend = open()) {
@@ -50,7 +50,7 @@ public interface IterationTests extends StorageFixture {
         }
     }
 
-    /** Records that were stored before the cursor was opened and that nobody touches are shown once each, in order. */
+    /** Records that were stored before the cursor was opened appear once each, in order, despite interleaved writes. */
     @Test
     default void writingBesideTheCursor() {
         try (StorageBackend backend = open()) {
@@ -77,7 +77,7 @@ public interface IterationTests extends StorageFixture {
         }
     }
 
-    /** Removing the whole rest of a range under a cursor ends it, without harm. */
+    /** Deleting the rest of a cursor's range is safe, and the iteration ends. */
     @Test
     default void deletingAheadOfTheCursor() {
         try (StorageBackend backend = open()) {

@@ -36,7 +36,7 @@ public interface LockTests extends StorageFixture {
         open().close();
     }
 
-    /** An attempt that was refused in the same process does not let another process in. */
+    /** A refused open in the same process does not release the lock to other processes. */
     @Test
     default void aRefusedOpenLeavesTheFirstItsLock() throws Exception {
         try (StorageBackend backend = open()) {
@@ -50,7 +50,7 @@ public interface LockTests extends StorageFixture {
         }
     }
 
-    /** A directory that cannot be one, because a file has its name. */
+    /** Opening fails if a regular file is in the directory's path. */
     @Test
     default void fileInPlaceOfTheDirectoryIsRefused() throws IOException {
         Files.createDirectories(folder());

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tables may bear any name that the contract allows, also one that an engine uses for itself. */
+/** Tests that tables may have any name that the contract allows, including names that an engine uses internally. */
 public interface NameTests extends StorageFixture {
     /** The tables with which a node opens its store. */
     List<Table> OF_A_NODE = List.of(
@@ -27,7 +27,7 @@ public interface NameTests extends StorageFixture {
             new Table(10, "auth_user"),
             new Table(11, "auth_role"));
 
-    /** Words that engines, their languages and file systems have a use for. */
+    /** Names that are reserved in engines, query languages or file systems. */
     List<Table> AWKWARD = tables(
             "_", "applied", "con", "data", "default", "index", "key", "lock", "main", "mark", "meta", "order", "state",
             "table", "value", "wal");
@@ -44,7 +44,7 @@ public interface NameTests extends StorageFixture {
         keepsApart(OF_A_NODE);
     }
 
-    /** What an engine keeps for itself must not meet a table. */
+    /** An engine's internal data must not collide with a table. */
     @Test
     default void keepsTablesWithAwkwardNames() {
         keepsApart(AWKWARD);

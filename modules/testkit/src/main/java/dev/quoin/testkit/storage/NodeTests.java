@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A node starts on the backend, and finds its data again. Skipped without {@code quoin-junit} on the test path. */
+/**
+ * Tests that a node starts on the backend and recovers its data. Skipped without {@code quoin-junit} on the test path.
+ */
 public interface NodeTests extends StorageFixture {
-    /** What was put is there after a restart, whether the store or the log has it. */
+    /** Written keys survive a restart, whether they are recovered from the store or from the log. */
     @Test
     default void aNodeRunsOnIt() {
         NodeLauncher launcher = NodeLauncher.required();

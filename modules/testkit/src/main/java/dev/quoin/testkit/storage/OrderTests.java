@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Keys are compared as unsigned bytes, the shorter first. */
 public interface OrderTests extends StorageFixture {
-    /** Bytes above 0x7f come last, and a prefix before what it begins. */
+    /** Bytes above 0x7f sort last, and a prefix sorts before the keys that extend it. */
     @Test
     default void keysAreUnsignedBytesShorterFirst() {
         List<String> ordered = List.of(
@@ -46,7 +46,7 @@ public interface OrderTests extends StorageFixture {
         }
     }
 
-    /** Many keys with few different bytes, so that most share prefixes. */
+    /** Uses many keys over a small alphabet, so that most share prefixes. */
     @Test
     default void randomKeysComeInOrderBothWays() {
         Random random = new Random(42);

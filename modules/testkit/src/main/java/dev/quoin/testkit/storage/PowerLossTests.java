@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
  * Tests in which the machine loses power. Of the pages written since the last sync, any may have reached the disk, in
  * any order. The tests take the files after a sync and the files some commits later, and mix the two page by page.
  *
- * <p>The tests presume that the store makes nothing durable of its own accord between the two moments. A store with
- * little to write does not.
+ * <p>The tests assume that the store does not flush by itself between the two points, which holds if it has little to
+ * write.
  */
 public interface PowerLossTests extends StorageFixture {
-    /** Many mixtures of one pair of moments, in each of several stores. */
+    /** Checks many page mixtures of one pair of states, in each of several stores. */
     @Test
     default void anyMixtureOfPagesIsAWholeCommit() throws Exception {
         for (int seed = 21; seed < 25; seed++) {
@@ -68,7 +68,7 @@ public interface PowerLossTests extends StorageFixture {
                 mixed.files().put(name, mix(new byte[0], late, random));
             }
         });
-        // a removal that did not reach the disk
+        // Simulate deletions that did not reach the disk.
         before.forEach((name, early) -> {
             if (!after.files().containsKey(name)) {
                 mixed.files().put(name, early);

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests of what a provider says of itself, and of what an open store leaves in its directory. */
+/** Tests a provider's metadata and the files that an open store leaves in its directory. */
 public interface ProviderTests extends StorageFixture {
     /** The name goes into flags and data directories. */
     @Test
@@ -44,7 +44,7 @@ public interface ProviderTests extends StorageFixture {
         }
     }
 
-    /** The node asks every second. */
+    /** The node polls the statistics every second. */
     @Test
     default void statisticsCountCommitsAndSyncs() {
         try (StorageBackend backend = open()) {

@@ -12,18 +12,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records as text, one character for each byte, so that failures can be read. Java orders such text as the contract
- * orders bytes.
+ * Represents records as strings with one character per byte, so that failures are readable. Such strings sort in the
+ * contract's byte order.
  */
 public final class Records {
     private Records() {}
 
-    /** The bytes of a text. */
+    /** Encodes a string with one byte per character. */
     public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** The text of a buffer; fails when the buffer is not as the contract wants it. */
+    /** Decodes a buffer, and fails if its position is not 0 as the contract requires. */
     public static @Nullable String text(@Nullable ByteBuffer buffer) {
         if (buffer == null) {
             return null;
@@ -36,7 +36,7 @@ public final class Records {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    /** The value of a key, or null. */
+    /** Returns the value of a key, or null. */
     public static @Nullable String get(ReadView view, Table table, String key) {
         return text(view.get(table, bytes(key)));
     }
@@ -46,7 +46,7 @@ public final class Records {
         txn.put(table, bytes(key), bytes(value));
     }
 
-    /** Sets values, given as keys and values in turn, and commits them. */
+    /** Sets values, given as alternating keys and values, and commits them. */
     public static void commit(StorageBackend backend, long index, Table table, String... records) {
         try (WriteTxn txn = backend.begin()) {
             for (int i = 0; i < records.length; i += 2) {
@@ -56,18 +56,18 @@ public final class Records {
         }
     }
 
-    /** The record under a cursor as {@code key=value}, or null when it stands on none. */
+    /** Returns the record under a cursor as {@code key=value}, or null if the cursor is not positioned. */
     public static @Nullable String at(boolean standing, Cursor cursor) {
         return standing ? text(cursor.key()) + "=" + text(cursor.value()) : null;
     }
 
-    /** All records of a table, read forward. */
+    /** Returns all records of a table, read in ascending order. */
     public static NavigableMap<String, String> all(ReadView view, Table table) {
         NavigableMap<String, String> records = new TreeMap<>();
         try (Cursor cursor = view.cursor(table, null, null)) {
             for (boolean on = cursor.first(); on; on = cursor.next()) {
                 String key = String.valueOf(text(cursor.key()));
-                // a cursor that does not move on must end the test, not run for ever
+                // A cursor that does not advance must fail the test instead of looping forever.
                 if (!records.isEmpty() && records.lastKey().compareTo(key) >= 0) {
                     throw new AssertionError("the cursor goes from " + records.lastKey() + " to " + key);
                 }
@@ -77,7 +77,7 @@ public final class Records {
         return records;
     }
 
-    /** All records of a table as committed now. */
+    /** Returns all committed records of a table. */
     public static NavigableMap<String, String> all(StorageBackend backend, Table table) {
         try (ReadView view = backend.openView()) {
             return all(view, table);

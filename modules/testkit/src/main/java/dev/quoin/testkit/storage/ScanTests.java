@@ -15,9 +15,9 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Going over many records: values handed over one after the other, and cursors that are used once. */
+/** Tests bulk scans: {@code nextValues} and {@code sweep} cursors. */
 public interface ScanTests extends StorageFixture {
-    /** Values come from the record behind the cursor's up to the upper bound, whatever their lengths. */
+    /** The scan passes values of any length, from the record after the cursor to the upper bound. */
     @Test
     default void handsOverWhatFollows() {
         try (StorageBackend backend = open()) {
@@ -34,7 +34,7 @@ public interface ScanTests extends StorageFixture {
         }
     }
 
-    /** The cursor stands on what was taken last, can be read there, and goes on in any way. */
+    /** After a scan stops, the cursor is on the last record passed, and can be read and moved in any direction. */
     @Test
     default void standsWhereTheTakerHadEnough() {
         try (StorageBackend backend = open()) {
@@ -55,7 +55,7 @@ public interface ScanTests extends StorageFixture {
         }
     }
 
-    /** A transaction's own writes are among them. */
+    /** A scan includes the transaction's own writes. */
     @Test
     default void handsOverWhatATransactionWrote() {
         try (StorageBackend backend = open()) {
@@ -79,7 +79,7 @@ public interface ScanTests extends StorageFixture {
         }
     }
 
-    /** An exception of the taker comes through, and nothing is stuck behind it. */
+    /** An exception from the taker propagates and leaves the cursor and the view usable. */
     @Test
     default void takerMayFail() {
         try (StorageBackend backend = open()) {
@@ -98,7 +98,7 @@ public interface ScanTests extends StorageFixture {
         }
     }
 
-    /** After the end of the view or the cursor. */
+    /** A scan fails after its view or cursor is closed. */
     @Test
     default void endedCursorHandsOverNothing() {
         try (StorageBackend backend = open()) {
@@ -116,7 +116,7 @@ public interface ScanTests extends StorageFixture {
         }
     }
 
-    /** A cursor to be used once differs in nothing that it shows. */
+    /** A sweep returns the same records as a regular cursor. */
     @Test
     default void sweepShowsWhatACursorShows() {
         try (StorageBackend backend = open()) {
@@ -156,7 +156,7 @@ public interface ScanTests extends StorageFixture {
         return taken;
     }
 
-    /** Values of 0 to some thousand bytes, so that some lie outside an engine's pages; returns them. */
+    /** Stores and returns values of 0 to 20,000 bytes, so that some are too large for an engine's pages. */
     private static List<String> fill(StorageBackend backend, int records) {
         Random random = new Random(11);
         List<String> values = new ArrayList<>();

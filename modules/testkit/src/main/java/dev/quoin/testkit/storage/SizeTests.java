@@ -12,9 +12,9 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The limits: keys of 1 to 65,535 bytes, large values, large transactions. */
+/** Tests the size limits: keys of 1 to 65,535 bytes, large values and large transactions. */
 public interface SizeTests extends StorageFixture {
-    /** Keys at the limit, which differ only in their last byte. */
+    /** Stores keys of maximum length that differ only in their last byte. */
     @Test
     default void longestKeys() {
         try (StorageBackend backend = open()) {
@@ -38,7 +38,7 @@ public interface SizeTests extends StorageFixture {
         }
     }
 
-    /** A key that is too long or empty is refused, and the transaction goes on. */
+    /** A key that is too long or empty is refused, and the transaction stays usable. */
     @Test
     default void keysBeyondTheLimitsAreRefused() {
         try (StorageBackend backend = open()) {
@@ -61,7 +61,7 @@ public interface SizeTests extends StorageFixture {
         }
     }
 
-    /** Values of all orders of magnitude, to 16 MiB and one, also after a sync and from another open. */
+    /** Checks values of up to 16 MiB + 1 byte, including after a sync and after reopening. */
     @Test
     default void largeValues() {
         int[] lengths = {
@@ -94,7 +94,7 @@ public interface SizeTests extends StorageFixture {
         }
     }
 
-    /** Fifty thousand writes in one transaction. */
+    /** Commits 50,000 writes in one transaction. */
     @Test
     default void largeTransaction() {
         try (StorageBackend backend = open()) {
@@ -112,7 +112,7 @@ public interface SizeTests extends StorageFixture {
 
     private static void checkValues(ReadView view, int[] lengths) {
         for (int length : lengths) {
-            // compared as a whole: a failure would print megabytes
+            // Compare as a boolean, because a failure message would print megabytes.
             ByteBuffer found = view.get(ONE, Records.bytes("v" + length));
             assertThat(found != null && found.equals(ByteBuffer.wrap(value(length))))
                     .as("value of %d bytes", length)

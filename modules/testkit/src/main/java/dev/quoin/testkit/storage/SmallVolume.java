@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A file system in memory of a given size, and a file of somebody else's that takes a part of it. */
+/** A tmpfs volume of a given size, with an optional ballast file that occupies part of it. */
 final class SmallVolume implements AutoCloseable {
     private final Path folder;
     private final int megabytes;
@@ -16,7 +16,7 @@ final class SmallVolume implements AutoCloseable {
         this.megabytes = megabytes;
     }
 
-    /** Mounts one, if this user may. */
+    /** Mounts a volume, or returns empty if this user is not allowed to. */
     static Optional<SmallVolume> mount(Path folder, int megabytes) {
         try {
             Files.createDirectories(folder);
@@ -40,7 +40,7 @@ final class SmallVolume implements AutoCloseable {
         return folder;
     }
 
-    /** Takes half of it. */
+    /** Fills half of the volume with the ballast file. */
     void take() throws IOException {
         try (OutputStream other = Files.newOutputStream(folder.resolve("other"))) {
             for (int i = 0; i < megabytes / 2; i++) {

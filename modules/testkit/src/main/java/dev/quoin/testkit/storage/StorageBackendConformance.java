@@ -14,11 +14,11 @@ package dev.quoin.testkit.storage;
  * <p>With {@code quoin-junit} on the test path too, a node is started on the backend.
  *
  * <p>Some tests start further JVMs with the class path, module path and flags of this one.
- * {@link StorageFixture#config} sets configuration keys, for example small buffers that make the engine do in a short
- * test what it else does after hours.
+ * {@link StorageFixture#config} sets configuration keys, for example small buffers that make a short test reach engine
+ * behavior that otherwise takes hours.
  */
 public abstract class StorageBackendConformance extends InProcessStorageConformance
         implements CrashTests, PowerLossTests, DamageTests, LockTests, NodeTests {
-    /** Is called by subclasses. */
+    /** Constructor for subclasses. */
     protected StorageBackendConformance() {}
 }

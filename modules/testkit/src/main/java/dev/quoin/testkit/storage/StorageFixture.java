@@ -26,10 +26,10 @@ public interface StorageFixture {
         return Map.of();
     }
 
-    /** Returns a folder that is empty before each test. */
+    /** Returns a directory that is empty before each test. */
     Path folder();
 
-    /** Returns the folder of the store that {@link #open()} opens. */
+    /** Returns the directory of the store that {@link #open()} opens. */
     default Path directory() {
         return folder().resolve("store");
     }

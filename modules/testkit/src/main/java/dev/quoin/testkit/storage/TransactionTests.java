@@ -10,9 +10,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A transaction sees its own writes, and others see all of them or none. */
+/** Tests that a transaction sees its own writes, and that readers see all of them or none. */
 public interface TransactionTests extends StorageFixture {
-    /** By key: set, overwritten, removed, set again. */
+    /** Point reads see a key that is set, overwritten, deleted and set again. */
     @Test
     default void transactionSeesItsOwnWrites() {
         try (StorageBackend backend = open()) {
@@ -35,7 +35,7 @@ public interface TransactionTests extends StorageFixture {
         }
     }
 
-    /** Random writes, compared with a map after each transaction and in the midst of it. */
+    /** Compares random writes with a map during and after each transaction. */
     @Test
     default void randomWritesAgreeWithAMap() {
         Random random = new Random(1);
@@ -73,7 +73,7 @@ public interface TransactionTests extends StorageFixture {
         }
     }
 
-    /** Nothing is seen before the commit; after it, everything in every table. */
+    /** No write is visible before the commit, and all writes in all tables are visible after it. */
     @Test
     default void commitShowsAllTablesAtOnce() {
         try (StorageBackend backend = open()) {
@@ -106,7 +106,7 @@ public interface TransactionTests extends StorageFixture {
         }
     }
 
-    /** There is one at a time. */
+    /** Only one transaction can be open at a time. */
     @Test
     default void secondTransactionIsRefused() {
         try (StorageBackend backend = open()) {
@@ -122,7 +122,7 @@ public interface TransactionTests extends StorageFixture {
         }
     }
 
-    /** The caller may go on reading the arrays that it gave away. */
+    /** The engine does not modify the arrays passed to it. */
     @Test
     default void arraysAreNotChanged() {
         try (StorageBackend backend = open()) {
@@ -142,7 +142,7 @@ public interface TransactionTests extends StorageFixture {
         }
     }
 
-    /** No value is not the same as an empty one, and removing what is not there is no error. */
+    /** An empty value differs from an absent one, and deleting an absent key is not an error. */
     @Test
     default void emptyValuesAreValues() {
         try (StorageBackend backend = open()) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import org.junit.jupiter.api.Test;
 
-/** A view shows one moment for as long as it is open. */
+/** Tests that a view shows one point in time for as long as it is open. */
 public interface ViewTests extends StorageFixture {
     /** Each of several views shows the commit after which it was opened. */
     @Test
@@ -42,7 +42,7 @@ public interface ViewTests extends StorageFixture {
         }
     }
 
-    /** A cursor that was opened before a commit goes on as if there had been none. */
+    /** A cursor that was opened before a commit is unaffected by it. */
     @Test
     default void openCursorDoesNotSeeLaterCommits() {
         try (StorageBackend backend = open()) {
@@ -68,7 +68,7 @@ public interface ViewTests extends StorageFixture {
         }
     }
 
-    /** A thousand views at a thousand moments. */
+    /** Keeps 1,000 views open, each at a different commit. */
     @Test
     default void manyOpenViews() {
         try (StorageBackend backend = open()) {
@@ -80,7 +80,7 @@ public interface ViewTests extends StorageFixture {
             for (int i = 1; i <= 1000; i++) {
                 assertThat(Records.get(views.get(i - 1), ONE, "counter")).isEqualTo("v" + i);
             }
-            // not in the order of opening
+            // Close the views out of order.
             for (int i = 0; i < 1000; i += 2) {
                 views.get(i).close();
             }
@@ -90,7 +90,7 @@ public interface ViewTests extends StorageFixture {
         }
     }
 
-    /** A buffer begins at 0, ends with the value, and a key found or not found leaves no trace in the next answer. */
+    /** A buffer starts at 0 and ends with the value, and a lookup does not affect the result of the next one. */
     @Test
     default void buffersHoldExactlyTheValue() {
         try (StorageBackend backend = open()) {

@@ -1,12 +1,12 @@
 package dev.quoin.testkit.trace;
 
 /**
- * A span that has arrived.
+ * A span that the collector has received.
  *
- * @param trace the id of its trace, in hexadecimal
- * @param id its own
- * @param parent that of the span that it is in; empty for none
- * @param name what it is called
- * @param nanos how long it took
+ * @param trace the trace ID, in hexadecimal
+ * @param id the span ID
+ * @param parent the parent span's ID; empty for none
+ * @param name the span name
+ * @param nanos the duration in nanoseconds
  */
 public record SeenSpan(String trace, String id, String parent, String name, long nanos) {}

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * The conformance kit for tracing providers. Extend it, name the provider, and say what arrived;
- * {@code docs/plugins.md} has the rules.
+ * The conformance kit for tracing providers. Extend it, name the provider, and report the received spans; {@code
+ * docs/plugins.md} has the rules.
  */
 public abstract class TracingConformance {
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
@@ -30,19 +30,19 @@ public abstract class TracingConformance {
 
     private final Host host = SimHost.alone(1);
 
-    /** Is called by subclasses. */
+    /** Constructor for subclasses. */
     protected TracingConformance() {}
 
-    /** The provider under test. */
+    /** Returns the provider under test. */
     protected abstract TracingProvider provider();
 
-    /** A configuration that follows only the calls whose clients ask for it. */
+    /** Returns a configuration that traces only the calls whose clients request it. */
     protected abstract Map<String, String> config();
 
-    /** Everything that has arrived so far. */
+    /** Returns all spans received so far. */
     protected abstract List<SeenSpan> seen();
 
-    /** Tracing ends without waiting for a receiver that is slow, so the last spans may come later. */
+    /** Waits for this many spans. Tracing closes without waiting for a slow collector, so spans may arrive late. */
     protected final List<SeenSpan> seen(int count) {
         long until = System.nanoTime() + PATIENCE.toNanos();
         while (seen().size() < count && System.nanoTime() < until) {

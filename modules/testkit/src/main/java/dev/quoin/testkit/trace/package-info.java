@@ -1,4 +1,4 @@
-/** The conformance kit for where traces go. */
+/** The conformance kit for tracing providers. */
 @NullMarked
 package dev.quoin.testkit.trace;
 

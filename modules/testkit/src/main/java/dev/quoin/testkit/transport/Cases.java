@@ -13,18 +13,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The common part of all groups of tests. */
+/** Base interface of the client transport test groups. */
 public interface Cases {
-    /** A method of the test's own. */
+    /** The path of a method that each test defines. */
     String METHOD = "/quoin.test.Kit/Method";
 
-    /** Success without words. */
+    /** A successful outcome without a message. */
     Outcome OK = new Outcome(StatusCode.OK, "");
 
-    /** Returns the engine under test. */
+    /** Returns the harness of the current test. */
     TransportHarness harness();
 
-    /** Bytes that are like no others, and the same each time. */
+    /** Returns pseudorandom bytes that are determined by the size. */
     static byte[] someBytes(int size) {
         byte[] bytes = new byte[size];
         new Random(size).nextBytes(bytes);
@@ -36,7 +36,7 @@ public interface Cases {
         return ask(client, method, request, Map.of(), null);
     }
 
-    /** The same with headers and a deadline. */
+    /** Starts a single-message call with headers and a deadline. */
     static ClientCall ask(
             TransportClient client,
             String method,
@@ -49,7 +49,7 @@ public interface Cases {
         return call;
     }
 
-    /** Calls {@link TestApi#ECHO} and checks the answer. */
+    /** Calls {@link TestApi#ECHO} and checks the response. */
     static void assertEchoes(TransportClient client, byte[] request) throws InterruptedException {
         ClientCall call = ask(client, TestApi.ECHO, request);
         byte[] answer = call.read();
@@ -60,7 +60,7 @@ public interface Cases {
         assertThat(call.outcome()).isEqualTo(OK);
     }
 
-    /** Waits for what a handler hands to its test. */
+    /** Waits for a value that a handler passes to its test. */
     static <T> T await(CompletableFuture<T> future) throws Exception {
         return future.get(30, TimeUnit.SECONDS);
     }

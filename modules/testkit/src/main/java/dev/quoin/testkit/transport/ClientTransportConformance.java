@@ -12,14 +12,14 @@ public abstract class ClientTransportConformance
         implements UnaryCases, StreamCases, FlowControlCases, EndingCases, LoadCases, LifecycleCases {
     private TransportHarness harness;
 
-    /** Is called by subclasses. */
+    /** Constructor for subclasses. */
     @SuppressWarnings("NullAway.Init") // JUnit calls open before each test
     protected ClientTransportConformance() {}
 
-    /** The transport under test. */
+    /** Returns the provider under test. */
     protected abstract ClientTransportProvider provider();
 
-    /** A client that speaks its protocol. */
+    /** Returns a factory for clients of the transport's protocol. */
     protected abstract TransportClient.Factory clients();
 
     @Override

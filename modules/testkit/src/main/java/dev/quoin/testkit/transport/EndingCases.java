@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Calls that end from outside. */
+/** Tests calls that end by cancellation, deadline or connection loss. */
 public interface EndingCases extends StreamCases {
-    /** Sizes of messages for which transports may lend memory of different kinds. */
+    /** Message sizes for which transports may allocate different kinds of buffers. */
     List<Integer> LENT = List.of(10_000, 70_000, 200_000, 1_000_000);
 
     @Test
@@ -71,7 +71,7 @@ public interface EndingCases extends StreamCases {
         assertEchoes(client, someBytes(10));
     }
 
-    /** The client has ended a call; the server hears of it, or sees it on its own, a little later. */
+    /** Waits for the server to notice that the client has ended a call, which takes a moment. */
     private static void awaitCancelled(Call call) {
         long patience = System.nanoTime() + Duration.ofSeconds(10).toNanos();
         while (!call.isCancelled() && System.nanoTime() < patience) {
@@ -94,7 +94,7 @@ public interface EndingCases extends StreamCases {
         assertThat(sides.server().isQuiet()).isTrue();
     }
 
-    /** As when the leader is lost while a reader thread writes the next message. */
+    /** This happens if the leader is lost while a reader thread is writing the next message. */
     @Test
     default void lentMemoryStaysTheWritersWhenAStreamIsEndedFromElsewhere() throws Exception {
         Sides sides = openCall(MethodKind.BIDIRECTIONAL);
@@ -130,7 +130,7 @@ public interface EndingCases extends StreamCases {
                 .toList();
     }
 
-    /** Others get memory of the same sizes meanwhile. */
+    /** Checks that the buffers stay unchanged while other calls allocate buffers of the same sizes. */
     private static void assertStaysWhileOthersAsk(List<ByteBuffer> written, TransportClient client) throws Exception {
         for (int size : LENT) {
             assertEchoes(client, new byte[size]);

@@ -10,9 +10,9 @@ import dev.quoin.api.transport.StatusCode;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Nobody is sent more than he takes. */
+/** Tests backpressure in both directions. */
 public interface FlowControlCases extends StreamCases {
-    /** More than any transport should take ahead of a client that does not read. */
+    /** More than any transport should buffer for a client that does not read. */
     int FAR_TOO_MUCH = 64 * 1024 * 1024;
 
     @Test
@@ -42,7 +42,7 @@ public interface FlowControlCases extends StreamCases {
             sides.clientCall().send(someBytes(1000 + i));
         }
         sides.clientCall().halfClose();
-        // A call answered behind them on the same connection shows that they have come.
+        // A response to a later call on the same connection proves that the messages have arrived.
         assertEchoes(sides.client(), someBytes(1));
         assertThat(sides.server().isQuiet()).isTrue();
         for (int i = 0; i < 10; i++) {

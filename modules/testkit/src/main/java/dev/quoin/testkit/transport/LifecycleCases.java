@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Listening, strangers, and the end. */
+/** Tests binding, invalid connections and shutdown. */
 public interface LifecycleCases extends Cases {
     @Test
     default void severalUrlsAreServedAndTheirAddressesTold() throws Exception {
@@ -81,7 +81,7 @@ public interface LifecycleCases extends Cases {
                 socket.shutdownOutput();
                 socket.getInputStream().readAllBytes();
             } catch (java.net.SocketException reset) {
-                // To cut off somebody who sends rubbish is an answer.
+                // Resetting a connection that sends garbage is acceptable.
             }
         }
         assertEchoes(client, someBytes(10));
@@ -105,7 +105,7 @@ public interface LifecycleCases extends Cases {
                 .isFalse();
     }
 
-    /** Waits until nobody listens. */
+    /** Waits until the address refuses connections. */
     private static void awaitRefusal(InetSocketAddress address) throws InterruptedException {
         while (true) {
             try (Socket socket = new Socket(address.getAddress(), address.getPort())) {

@@ -19,7 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Many calls at a time. */
+/** Tests many concurrent calls. */
 public interface LoadCases extends Cases {
     @Test
     default void manyThreadsOnManyConnectionsGetTheirOwnAnswers() throws Exception {

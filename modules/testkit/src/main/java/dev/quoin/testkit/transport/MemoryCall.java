@@ -8,15 +8,15 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call without a network, for tests and the simulator: of an anonymous client, without headers and without a
- * deadline. A subclass says what the client does with messages and with the end.
+ * An in-memory call for tests and the simulator, from an anonymous client and without headers or a deadline. A subclass
+ * defines how the client handles messages and the end of the call.
  */
 public abstract class MemoryCall implements Call {
     private final String method;
     private final Executor loop;
 
     /**
-     * A call.
+     * Creates a call.
      *
      * @param method its path
      * @param loop its event loop
@@ -26,7 +26,7 @@ public abstract class MemoryCall implements Call {
         this.loop = loop;
     }
 
-    /** The client gets a whole message. */
+    /** Delivers a complete message to the client. */
     protected abstract void received(byte[] message);
 
     @Override

@@ -26,18 +26,18 @@ import org.junit.jupiter.api.Test;
 public abstract class PagesConformance {
     private static final long PATIENCE_SECONDS = 30;
 
-    /** What runs on the connection's event loop, and what came as an answer. */
+    /** Tasks submitted to the connection's event loop. The next queue holds the responses. */
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
     private final BlockingQueue<Page> answers = new LinkedBlockingQueue<>();
 
-    /** Is called by subclasses. */
+    /** Constructor for subclasses. */
     protected PagesConformance() {}
 
-    /** The plugin under test. */
+    /** Returns the provider under test. */
     protected abstract PagesProvider provider();
 
-    /** The path of a page that answers {@code GET} with status 200. */
+    /** Returns the path of a page that responds to {@code GET} with status 200. */
     protected abstract String path();
 
     private Pages pages() {
@@ -53,7 +53,7 @@ public abstract class PagesConformance {
                 List.of(), new TestApi(), new TransportHarness.ByToken(), TransportHarness.LIMITS);
     }
 
-    /** The operational pages, and those of other plugins, have paths of their own. */
+    /** A plugin must not claim the paths of the operational pages or of other plugins. */
     @Test
     void leavesOtherPathsToOthers() {
         for (String path : List.of("/health", "/metrics", "/version", "/v3/kv/range", "/no/such/page")) {
@@ -61,7 +61,7 @@ public abstract class PagesConformance {
         }
     }
 
-    /** The loop runs nothing else while it serves: whoever waits for the loop there waits for ever. */
+    /** The event loop runs nothing else during {@code serve}, so a handler that waits for the loop deadlocks. */
     @Test
     void answersOnceWithoutHoldingTheLoop() throws InterruptedException {
         PageHandler handler = Objects.requireNonNull(pages().page(path()), path());

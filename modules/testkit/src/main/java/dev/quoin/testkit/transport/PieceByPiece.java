@@ -6,7 +6,7 @@ import dev.quoin.api.transport.StatusCode;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Sends a response as the client takes it, or as a whole where the transport takes no pieces. */
+/** Sends a response in chunks as the client consumes them, or whole if the transport does not support chunks. */
 final class PieceByPiece implements CallListener {
     private static final int PIECE = 70_000;
 

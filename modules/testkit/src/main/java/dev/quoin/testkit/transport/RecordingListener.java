@@ -8,7 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.Assertions;
 
-/** A call as its handler sees it: what happens to it, in order, for a test to wait for. */
+/** Records the events of a call in order, so that a test can wait for them. */
 final class RecordingListener implements CallListener {
     static final String HALF_CLOSE = "half-close";
     static final String READY = "ready";
@@ -43,14 +43,14 @@ final class RecordingListener implements CallListener {
         events.add(CANCEL);
     }
 
-    /** The next event: the bytes of a message, or one of the words above. */
+    /** Returns the next event: the bytes of a message, or one of the string constants. */
     Object next() throws InterruptedException {
         Object event = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
         Assertions.assertThat(event).as("an event of the call").isNotNull();
         return event;
     }
 
-    /** Passes over what comes before this event. */
+    /** Skips events until the given one. */
     void await(String word) throws InterruptedException {
         Object event = next();
         while (!event.equals(word)) {
@@ -58,7 +58,7 @@ final class RecordingListener implements CallListener {
         }
     }
 
-    /** Returns the events that have happened and were not taken. */
+    /** Returns true if there are no unconsumed events. */
     boolean isQuiet() {
         return events.isEmpty();
     }

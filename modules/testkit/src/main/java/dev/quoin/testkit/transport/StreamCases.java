@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Calls with many messages. */
+/** Tests streaming calls. */
 public interface StreamCases extends Cases {
-    /** Starts a server whose {@link #METHOD} records, and a call of it; returns both sides. */
+    /** Starts a server that records the events of {@link #METHOD}, calls that method, and returns both sides. */
     default Sides openCall(MethodKind kind) throws Exception {
         CompletableFuture<RecordingListener> opened = new CompletableFuture<>();
         TestApi api = new TestApi().streaming(METHOD, kind, call -> {
@@ -39,9 +39,9 @@ public interface StreamCases extends Cases {
     /**
      * The two sides of a call.
      *
-     * @param address of the server
-     * @param clientCall as the client sees it
-     * @param server as the handler sees it
+     * @param address the server's address
+     * @param clientCall the client's side
+     * @param server the handler's side
      */
     record Sides(InetSocketAddress address, TransportClient client, ClientCall clientCall, RecordingListener server) {}
 

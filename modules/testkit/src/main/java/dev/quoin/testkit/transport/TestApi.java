@@ -14,23 +14,23 @@ import org.jspecify.annotations.Nullable;
 
 /** A small API whose methods each test defines. */
 public final class TestApi implements ApiHandler {
-    /** Answers with its request. */
+    /** The path of a method that echoes its request. */
     public static final String ECHO = "/quoin.test.Kit/Echo";
 
     private final Map<String, ApiMethod> methods = new LinkedHashMap<>();
 
-    /** Offers {@link #ECHO} alone. */
+    /** Creates an API with only {@link #ECHO}. */
     public TestApi() {
         unary(ECHO, (call, request) -> call.complete(copy(call.allocate(request.remaining()), request)));
     }
 
-    /** Adds a unary method; to be done before the transport is opened. */
+    /** Adds a unary method. Must be called before the transport is opened. */
     public TestApi unary(String path, UnaryHandler handler) {
         methods.put(path, new ApiMethod.Unary(path, handler));
         return this;
     }
 
-    /** Adds another kind of method; to be done before the transport is opened. */
+    /** Adds a streaming method. Must be called before the transport is opened. */
     public TestApi streaming(String path, MethodKind kind, StreamHandler handler) {
         methods.put(path, new ApiMethod.Streaming(path, kind, handler));
         return this;
@@ -46,12 +46,12 @@ public final class TestApi implements ApiHandler {
         return List.copyOf(methods.values());
     }
 
-    /** The buffer, filled with these bytes and ready to be sent. */
+    /** Copies the bytes into {@code to} and flips it for sending. */
     static ByteBuffer copy(ByteBuffer to, ByteBuffer from) {
         return to.put(from).flip();
     }
 
-    /** The bytes of a message. */
+    /** Returns the bytes of a message. */
     static byte[] bytes(ByteBuffer message) {
         byte[] bytes = new byte[message.remaining()];
         message.get(bytes);

@@ -7,20 +7,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of the transport under test, with one connection, made with somebody else's implementation of the protocol
- * where there is one. Safe for use by many threads.
+ * A single-connection client of the transport under test, built on an independent implementation of the protocol if one
+ * exists. Thread-safe.
  */
 public interface TransportClient extends AutoCloseable {
     /**
-     * Begins a call.
+     * Starts a call.
      *
-     * @param method the full name
-     * @param headers lower-case names
-     * @param deadline after which the client gives up, or null
+     * @param method the full method name
+     * @param headers the headers, by lower-case name
+     * @param deadline the client's timeout, or null
      */
     ClientCall call(String method, MethodKind kind, Map<String, String> headers, @Nullable Duration deadline);
 
-    /** Ends the connection at once. */
+    /** Closes the connection immediately. */
     @Override
     void close();
 
@@ -29,22 +29,22 @@ public interface TransportClient extends AutoCloseable {
         /** Sends a message. */
         void send(byte[] message);
 
-        /** Sends no more. */
+        /** Signals that no more messages will be sent. */
         void halfClose();
 
-        /** Gives up. */
+        /** Cancels the call. */
         void cancel();
 
-        /** Reads a message: asks for one and waits for it. Null when the call has ended instead. */
+        /** Requests one message and waits for it. Returns null if the call ends instead. */
         byte @Nullable [] read() throws InterruptedException;
 
-        /** Waits for the end. */
+        /** Waits for the call to end and returns its outcome. */
         Outcome outcome() throws InterruptedException;
     }
 
-    /** Makes clients. */
+    /** Creates clients. */
     interface Factory {
-        /** A client that will connect to this address when it is used. */
+        /** Returns a client that connects to this address on first use. */
         TransportClient connect(InetSocketAddress address);
     }
 }

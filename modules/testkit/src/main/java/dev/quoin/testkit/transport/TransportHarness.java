@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs transports for tests, and ends them. */
+/** Starts transports for tests and closes them afterwards. */
 public final class TransportHarness implements AutoCloseable {
-    /** Wide enough to be out of the way. */
+    /** Limits that are high enough not to affect the tests. */
     public static final TransportLimits LIMITS = new TransportLimits(
             2 * 1024 * 1024, 1000, Duration.ofSeconds(5), Duration.ofHours(2), Duration.ofSeconds(20));
 
@@ -26,13 +26,13 @@ public final class TransportHarness implements AutoCloseable {
     private final TransportClient.Factory clients;
     private final List<AutoCloseable> open = new ArrayList<>();
 
-    /** Tests this provider. */
+    /** Creates a harness for this provider. */
     public TransportHarness(ClientTransportProvider provider, TransportClient.Factory clients) {
         this.provider = provider;
         this.clients = clients;
     }
 
-    /** A transport, not started. */
+    /** Opens a transport without starting it. */
     public ClientTransport open(TestApi api, TransportLimits limits, URI... urls) {
         ClientTransportContext context = new ClientTransportContext(List.of(urls), api, new ByToken(), limits);
         ClientTransport transport = provider.open(provider.configSpec().read(Map.of()), context);
@@ -40,13 +40,13 @@ public final class TransportHarness implements AutoCloseable {
         return transport;
     }
 
-    /** A transport that listens on a free port of the loopback interface. */
+    /** Starts a transport on a free loopback port. */
     public Running start(TestApi api, TransportLimits limits) {
         ClientTransport transport = open(api, limits, URI.create("http://127.0.0.1:0"));
         return new Running(transport, transport.start().getFirst());
     }
 
-    /** A client with a connection of its own. */
+    /** Returns a client with its own connection. */
     public TransportClient client(InetSocketAddress address) {
         TransportClient client = clients.connect(address);
         open.add(client);
@@ -68,7 +68,7 @@ public final class TransportHarness implements AutoCloseable {
      */
     public record Running(ClientTransport transport, InetSocketAddress address) {}
 
-    /** Takes a request's token for the name of its user. */
+    /** Treats a request's token as the user name. */
     static final class ByToken implements Authenticator {
         @Override
         public Optional<TlsMaterial> tls(Listener listener) {

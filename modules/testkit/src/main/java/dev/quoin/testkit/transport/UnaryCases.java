@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** One request, one response. */
+/** Tests unary calls. */
 public interface UnaryCases extends Cases {
-    /** Sizes around which transports change their ways. */
+    /** Sizes around the thresholds at which transports change their behavior. */
     List<Integer> SIZES = List.of(0, 1, 5, 4095, 4096, 4097, 16379, 16384, 65535, 65536, 300_000, 2 * 1024 * 1024);
 
     @Test
@@ -108,7 +108,7 @@ public interface UnaryCases extends Cases {
         assertEchoes(client, someBytes(10));
     }
 
-    /** Cut into parts of growing size, of lent memory and of the test's own in turn. */
+    /** Splits a message into parts of increasing size, alternating between the test's buffers and the transport's. */
     private static List<ByteBuffer> parts(Call call, byte[] message) {
         List<ByteBuffer> parts = new ArrayList<>();
         int size = 0;

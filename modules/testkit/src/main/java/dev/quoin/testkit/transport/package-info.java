@@ -1,6 +1,6 @@
 /**
- * The conformance kit for client transports: extend {@link dev.quoin.testkit.transport.ClientTransportConformance}, say
- * which provider and which client, and run it. Nothing in it knows what is on the wire.
+ * The conformance kit for client transports: extend {@link dev.quoin.testkit.transport.ClientTransportConformance},
+ * supply the provider and a client, and run it. The kit is independent of the wire protocol.
  */
 @NullMarked
 package dev.quoin.testkit.transport;

@@ -10,7 +10,7 @@ import dev.quoin.protocol.rpc.ResponseHeader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A ledger that a test feeds, and what its checkers find. */
+/** A ledger that a test populates, and the violations that its checkers report. */
 final class Fed {
     final List<String> found = new ArrayList<>();
     final Violations violations = found::add;
@@ -56,7 +56,7 @@ final class Fed {
         return ResponseHeader.newBuilder().setRevision(revision).build();
     }
 
-    /** The version that a revision made of its only key. */
+    /** Returns the key version written by a revision that changed one key. */
     KeyValue version(long revision) {
         return ledger.store().changes(revision).getFirst().kv();
     }

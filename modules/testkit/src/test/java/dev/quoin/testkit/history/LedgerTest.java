@@ -10,7 +10,7 @@ class LedgerTest {
     private final Ledger ledger = fed.ledger;
 
     @Test
-    void membersThatApplyTheSameAreFine() {
+    void acceptsMembersThatApplySameEntries() {
         byte[] put = Fed.request(Fed.put("a", "1")).toByteArray();
         for (String member : new String[] {"m1", "m2", "m3"}) {
             ledger.command(member, 1, 1, put);
@@ -27,21 +27,21 @@ class LedgerTest {
     }
 
     @Test
-    void anotherEntryAtAnIndexIsFound() {
+    void detectsConflictingEntryAtIndex() {
         ledger.command("m1", 1, 1, Fed.request(Fed.put("a", "1")).toByteArray());
         ledger.command("m2", 1, 1, Fed.request(Fed.put("a", "2")).toByteArray());
         assertThat(fed.found).singleElement().asString().contains("m2 applies another entry at index 1");
     }
 
     @Test
-    void anotherTermAtAnIndexIsFound() {
+    void detectsConflictingTermAtIndex() {
         ledger.command("m1", 1, 1, new byte[0]);
         ledger.command("m2", 1, 2, new byte[0]);
         assertThat(fed.found).singleElement().asString().contains("another entry at index 1 (term 2)");
     }
 
     @Test
-    void changeThatOnlyOneRejectsIsFound() {
+    void detectsChangeRejectedByOnlyOneMember() {
         MemberChange change = new MemberChange(MemberChange.Kind.REMOVE, 7, new byte[0]);
         ledger.change("m1", 1, 1, change, true);
         ledger.change("m2", 1, 1, change, false);
@@ -49,7 +49,7 @@ class LedgerTest {
     }
 
     @Test
-    void termLedInTwoLivesIsFound() {
+    void detectsSameTermLedAgainAfterRestart() {
         Object life = new Object();
         ledger.leads("m1", 2, life);
         ledger.leads("m1", 2, life);
@@ -60,7 +60,7 @@ class LedgerTest {
     }
 
     @Test
-    void indexesMayBeLeftOutByAll() {
+    void acceptsIndexesSkippedByAllMembers() {
         for (String member : new String[] {"m1", "m2"}) {
             ledger.command(member, 2, 1, new byte[0]);
             ledger.command(member, 5, 1, new byte[0]);
@@ -70,27 +70,27 @@ class LedgerTest {
     }
 
     @Test
-    void indexThatOnlyOneLeavesOutIsFound() {
+    void detectsIndexSkippedByOnlyOneMember() {
         ledger.command("m1", 2, 1, new byte[0]);
         ledger.command("m2", 1, 1, new byte[0]);
         assertThat(fed.found).containsExactly("m2 applies index 1, which m1 has left out");
     }
 
     @Test
-    void termThatGoesBackIsFound() {
+    void detectsDecreasingTerm() {
         ledger.command("m1", 1, 2, new byte[0]);
         ledger.command("m1", 2, 1, new byte[0]);
         assertThat(fed.found).containsExactly("m1 applies index 2 of term 1 behind 2");
     }
 
     @Test
-    void requestInTheLogTwiceIsFound() {
+    void detectsDuplicateRequest() {
         fed.commit(Fed.request(Fed.put("a", "1"))).commit(Fed.request(Fed.put("a", "1")));
         assertThat(fed.found).containsExactly("a request is in the log twice: the put of 1");
     }
 
     @Test
-    void secondLeaderOfATermIsFound() {
+    void detectsTwoLeadersInOneTerm() {
         ledger.leader("m1", 3, 1);
         ledger.leader("m2", 3, 2);
         assertThat(fed.found).containsExactly("two leaders in term 3: m2 knows 2, m1 knew 1");

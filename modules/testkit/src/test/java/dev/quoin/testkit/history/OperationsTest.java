@@ -35,7 +35,7 @@ class OperationsTest {
     private final Operations operations = new Operations(fed.ledger, fed.violations);
 
     @Test
-    void rightAnswersAreFine() {
+    void acceptsCorrectResponses() {
         fed.puts("a", "b");
         operations.put(1, Fed.put("a", "v2"), putAt(2));
         operations.range(2, GET, got(3, 2));
@@ -58,20 +58,20 @@ class OperationsTest {
     }
 
     @Test
-    void lostPutIsFound() {
+    void detectsLostPut() {
         fed.puts("b");
         operations.put(1, Fed.put("a", "lost"), putAt(2));
         assertThat(fed.found).singleElement().asString().contains("the answer to a put is wrong");
     }
 
     @Test
-    void putOfARevisionThatNobodyAppliedIsFound() {
+    void detectsPutAtUnappliedRevision() {
         operations.put(1, Fed.put("a", "v2"), putAt(2));
         assertThat(fed.found).anyMatch(text -> text.contains("an answer of revision 2"));
     }
 
     @Test
-    void wrongPreviousVersionIsFound() {
+    void detectsWrongPreviousVersion() {
         fed.puts("a", "a");
         PutRequest put = Fed.put("a", "v3").toBuilder().setPrevKv(true).build();
         operations.put(1, put, putAt(3));
@@ -80,7 +80,7 @@ class OperationsTest {
     }
 
     @Test
-    void writeThatDoesNotFollowWhatWasAnsweredIsFound() {
+    void detectsWriteThatViolatesRealTimeOrder() {
         fed.puts("a", "b");
         operations.range(1, GET, got(3, 2));
         operations.put(operations.begin(), Fed.put("b", "v3"), putAt(3));
@@ -88,7 +88,7 @@ class OperationsTest {
     }
 
     @Test
-    void staleReadIsFound() {
+    void detectsStaleRead() {
         fed.puts("a", "b");
         operations.put(1, Fed.put("b", "v3"), putAt(3));
         operations.range(operations.begin(), GET, got(2, 2));
@@ -99,7 +99,7 @@ class OperationsTest {
     }
 
     @Test
-    void wrongReadIsFound() {
+    void detectsWrongRead() {
         fed.puts("a", "a");
         operations.range(1, GET, got(3, 2));
         operations.range(1, GET, got(3));
@@ -110,14 +110,14 @@ class OperationsTest {
     }
 
     @Test
-    void processThatGoesBackIsFound() {
+    void detectsSerializableReadRegression() {
         fed.puts("a", "b");
         operations.range(3, GET.toBuilder().setSerializable(true).build(), got(2, 2));
         assertThat(fed.found).hasSize(1);
     }
 
     @Test
-    void wrongDeletionsAreFound() {
+    void detectsWrongDeletions() {
         fed.puts("a", "b").deletes("b");
         operations.delete(1, DELETE, deleted(3, 0));
         operations.delete(1, DELETE, deleted(4, 1, 2));
@@ -125,7 +125,7 @@ class OperationsTest {
     }
 
     @Test
-    void wrongTransactionsAreFound() {
+    void detectsWrongTransactions() {
         fed.puts("a", "a");
         operations.txn(
                 1,

@@ -18,7 +18,7 @@ class WatchHistoryTest {
     }
 
     @Test
-    void rightEventsAreFine() {
+    void acceptsCorrectEvents() {
         fed.puts("a", "x", "b").deletes("a");
         watch.received(events(event(2)));
         assertThat(watch.isComplete()).isFalse();
@@ -31,14 +31,14 @@ class WatchHistoryTest {
     }
 
     @Test
-    void eventLeftOutIsFound() {
+    void detectsMissingEvent() {
         fed.puts("a", "b", "a");
         watch.received(events(event(2), event(4)));
         assertThat(fed.found).singleElement().asString().contains("revision 4").contains("due was revision 3");
     }
 
     @Test
-    void eventTwiceIsFound() {
+    void detectsDuplicateEvent() {
         fed.puts("a", "b");
         watch.received(events(event(2)));
         watch.received(events(event(2), event(3)));
@@ -46,21 +46,21 @@ class WatchHistoryTest {
     }
 
     @Test
-    void eventsOutOfOrderAreFound() {
+    void detectsEventsOutOfOrder() {
         fed.puts("a", "b");
         watch.received(events(event(3), event(2)));
         assertThat(fed.found).isNotEmpty();
     }
 
     @Test
-    void eventOfAnotherKeyIsFound() {
+    void detectsEventOutsideWatchedRange() {
         fed.puts("x");
         watch.received(events(event(2)));
         assertThat(fed.found).singleElement().asString().contains("due was nothing");
     }
 
     @Test
-    void halfARevisionIsFound() {
+    void detectsPartialRevision() {
         fed.puts("a", "b");
         fed.commit(InternalRaftRequest.newBuilder()
                 .setDeleteRange(DeleteRangeRequest.newBuilder()
@@ -73,20 +73,20 @@ class WatchHistoryTest {
     }
 
     @Test
-    void progressThatOvertakesAnEventIsFound() {
+    void detectsProgressAheadOfEvent() {
         fed.puts("a");
         watch.received(progress(2));
         assertThat(fed.found).singleElement().asString().contains("was told nothing of: revision 2");
     }
 
     @Test
-    void revisionThatNobodyAppliedIsFound() {
+    void detectsUnappliedRevision() {
         watch.received(progress(2));
         assertThat(fed.found).singleElement().asString().contains("which nobody has applied");
     }
 
     @Test
-    void versionBeforeIsCompared() {
+    void checksPreviousVersion() {
         fed.puts("a", "a");
         WatchHistory careful = watch(true);
         careful.received(events(event(2)));
@@ -99,7 +99,7 @@ class WatchHistoryTest {
     }
 
     @Test
-    void cancellationMustBeForWhatWasCompacted() {
+    void acceptsCancellationOnlyForCompactedRevisions() {
         fed.puts("a", "a").compacts(3);
         watch.received(cancelled(3));
         assertThat(fed.found).isEmpty();

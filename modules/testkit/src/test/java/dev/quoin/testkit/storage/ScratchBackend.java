@@ -10,16 +10,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A backend that copies what it hands out into buffers that it uses again, as an engine without memory of its own to
- * show would.
- */
+/** A backend that returns data in reused scratch buffers, like an engine that cannot expose its own memory. */
 final class ScratchBackend implements StorageBackend {
-    /** How many buffers there are. */
+    /** The scope in which a buffer is reused. */
     enum Scratch {
-        /**
-         * One for each cursor's key, one for each cursor's value, and one for each view: what the contract asks for.
-         */
+        /** One for each cursor's key, one for each cursor's value, and one for each view, as the contract requires. */
         OF_EACH_KIND,
         /** One for key and value of a cursor. */
         OF_A_CURSOR,
@@ -35,7 +30,7 @@ final class ScratchBackend implements StorageBackend {
         this.scratch = scratch;
     }
 
-    /** Memory that is written over by the next use. */
+    /** A buffer that the next use overwrites. */
     private static final class Room {
         private byte[] bytes = new byte[16];
 

@@ -14,10 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The kit takes an engine that uses its buffers again where the contract allows it, and refuses one that does so
- * elsewhere.
- */
+/** Tests that the kit accepts buffer reuse that the contract allows, and rejects any other reuse. */
 class ScratchBufferTest {
     private record Kit(Scratch scratch) implements BufferTests {
         private static final Path NOWHERE = Path.of("scratch-buffers");

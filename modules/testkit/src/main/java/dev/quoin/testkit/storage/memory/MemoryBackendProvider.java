@@ -16,17 +16,17 @@ import java.util.Set;
 public final class MemoryBackendProvider implements StorageBackendProvider {
     private final MemoryMedium medium;
 
-    /** Makes a provider with an empty disk of its own. */
+    /** Creates a provider with an empty disk of its own. */
     public MemoryBackendProvider() {
         this(new MemoryMedium());
     }
 
-    /** Makes a provider on a disk that the caller can crash. */
+    /** Creates a provider on a disk that the caller can crash. */
     public MemoryBackendProvider(MemoryMedium medium) {
         this.medium = medium;
     }
 
-    /** The disk. */
+    /** Returns the simulated disk. */
     public MemoryMedium medium() {
         return medium;
     }

@@ -6,16 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a store after one commit. Never changed.
+ * The immutable content of a store after one commit.
  *
- * @param names of the tables; those opened come first, in the order of their ordinals
- * @param roots of the tables, in the same order
- * @param index given with the commit
+ * @param names the table names; the opened tables come first, in ordinal order
+ * @param roots the tables' roots, in the same order
+ * @param index the commit's applied index
  */
 record MemoryState(List<String> names, @Nullable Tree[] roots, long index) {
     static final MemoryState EMPTY = new MemoryState(List.of(), new Tree[0], 0);
 
-    /** The same content with the given tables at their ordinals; those not among them follow and stay as they are. */
+    /** Returns the same content with the given tables at their ordinals, followed by the other tables unchanged. */
     MemoryState arrange(List<Table> tables) {
         List<String> order = new ArrayList<>(tables.stream().map(Table::name).toList());
         names.stream().filter(name -> !order.contains(name)).forEach(order::add);

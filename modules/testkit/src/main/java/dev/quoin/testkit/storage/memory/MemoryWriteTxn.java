@@ -4,7 +4,7 @@ import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction: roots of its own, which become the committed ones. */
+/** A transaction that works on private roots, which the commit publishes. */
 final class MemoryWriteTxn extends MemoryView implements WriteTxn {
     private static final int MAX_KEY = 65_535;
     private boolean ended;

@@ -4,10 +4,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An AVL tree that is never changed: an update copies the path to the root, so that every older root stays a complete,
- * consistent map. Null is the empty tree.
+ * An immutable AVL tree: an update copies the path to the root, so that every older root stays a complete, consistent
+ * map. Null is the empty tree.
  *
- * @param bytes of all keys and values in this tree
+ * @param bytes the total size of all keys and values in this tree
  */
 record Tree(
         byte[] key,
@@ -41,7 +41,7 @@ record Tree(
         return null;
     }
 
-    /** The first record with a key not below (or, when strict, above) the given one. */
+    /** Returns the first record whose key is at least the given key, or greater if {@code strict}. */
     static @Nullable Tree atLeast(@Nullable Tree tree, byte[] key, boolean strict) {
         Tree best = null;
         Tree at = tree;
@@ -57,7 +57,7 @@ record Tree(
         return best;
     }
 
-    /** The last record with a key below the given one. */
+    /** Returns the last record whose key is less than the given key. */
     static @Nullable Tree below(@Nullable Tree tree, byte[] key) {
         Tree best = null;
         Tree at = tree;
@@ -101,7 +101,7 @@ record Tree(
                 : balance(tree, tree.left, put(tree.right, key, value));
     }
 
-    /** The same tree when the key is not in it. */
+    /** Removes a key. Returns the same tree if the key is absent. */
     static @Nullable Tree remove(@Nullable Tree tree, byte[] key) {
         if (tree == null) {
             return null;
@@ -161,7 +161,7 @@ record Tree(
                 node(right.key, right.value, top.right, right.right));
     }
 
-    /** The inner grandchild is the higher one where a double rotation is needed, so it is there. */
+    /** A double rotation is needed only if the inner grandchild is the taller one, so it cannot be null. */
     private static Tree inner(@Nullable Tree grandchild) {
         if (grandchild == null) {
             throw new AssertionError("an AVL tree leans the wrong way");

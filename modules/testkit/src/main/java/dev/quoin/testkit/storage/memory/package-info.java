@@ -1,6 +1,6 @@
 /**
- * The model of a storage backend: a persistent ordered map in memory, plain enough to be right, with crashes that lose
- * what was not synced.
+ * The model of a storage backend: a persistent ordered map in memory, simple enough to be obviously correct, with
+ * simulated crashes that lose unsynced commits.
  */
 @NullMarked
 package dev.quoin.testkit.storage.memory;
