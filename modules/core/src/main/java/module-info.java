@@ -1,4 +1,4 @@
-/** The product: MVCC, transactions, watch, leases, auth rules and the apply loop. Knows no plugin. */
+/** The core of the server: MVCC, transactions, watches, leases, auth and the apply loop. Depends on no plugin. */
 module dev.quoin.core {
     requires static org.jspecify;
     requires transitive dev.quoin.api;

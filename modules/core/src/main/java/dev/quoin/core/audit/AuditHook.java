@@ -1,14 +1,11 @@
 package dev.quoin.core.audit;
 
-/**
- * Hears of the calls of clients and what came of them, membership changes included. Called by any thread; must not
- * block.
- */
+/** Receives client calls and their outcomes, including membership changes. Called by any thread; must not block. */
 @FunctionalInterface
 public interface AuditHook {
-    /** Hears nothing, and costs nothing. */
+    /** A hook that disables auditing and has no overhead. */
     AuditHook NONE = record -> {};
 
-    /** A call has ended, and its answer is about to leave; or a watch has begun or was refused. */
+    /** Called when a call has ended, before its response is sent, and when a watch is created or refused. */
     void heard(AuditRecord record);
 }

@@ -6,16 +6,16 @@ import dev.quoin.protocol.error.EtcdError;
 import java.util.Set;
 
 /**
- * What is known of one call. Holds no value, password or token.
+ * The audit record of one call. Contains no value, password or token.
  *
- * @param caller who made it, {@link Caller#ANONYMOUS} also where that could not be told
- * @param client where the client is, as {@code host:port}
+ * @param caller the caller, or {@link Caller#ANONYMOUS} if it could not be identified
+ * @param client the client's address as {@code host:port}
  * @param method the method, one of {@link MethodNames#all}
- * @param targets the keys, users and other things that the request names
+ * @param targets the keys, users and other objects that the request names
  * @param code the outcome
- * @param text the error's text, empty for {@link StatusCode#OK}
- * @param atNanos when it ended, on the host's clock
- * @param nanos how long it took; {@link #BEGUN} for a watch that has begun within its stream
+ * @param text the error message, empty for {@link StatusCode#OK}
+ * @param atNanos the end time on the host's clock
+ * @param nanos the duration, or {@link #BEGUN} for a watch that was created on its stream
  */
 public record AuditRecord(
         Caller caller,
@@ -26,17 +26,17 @@ public record AuditRecord(
         String text,
         long atNanos,
         long nanos) {
-    /** In place of a duration: a watch goes on for as long as its client likes. */
+    /** Replaces the duration of a watch, which runs until its client cancels it. */
     public static final long BEGUN = -1;
 
-    /** What a user is told who may not, also where the code says something else. */
+    /** Error messages that mean access was denied, regardless of the status code. */
     private static final Set<String> REFUSALS = Set.of(
             EtcdError.PERMISSION_DENIED.text(),
             EtcdError.INVALID_AUTH_TOKEN.text(),
             EtcdError.USER_EMPTY.text(),
             EtcdError.AUTH_OLD_REVISION.text());
 
-    /** Whether somebody was refused who was not known, or was not permitted what he asked for. */
+    /** Returns true if the call failed authentication or authorization. */
     public boolean isDenied() {
         return switch (code) {
             case OK -> false;

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a request names: ranges of keys, and other things such as users and leases. Bounded, because it waits in memory;
- * what is beyond the bounds is counted. Complete before anybody else sees it.
+ * The key ranges and other objects, such as users and leases, that a request names. The size is bounded because records
+ * are queued in memory; ranges beyond the limit are only counted. Not modified after publication.
  */
 public final class AuditTargets {
-    /** Of a request that names nothing. */
+    /** The targets of a request that names none. */
     public static final AuditTargets NOTHING = new AuditTargets();
 
     static final int MAX_RANGES = 64;
@@ -26,39 +26,39 @@ public final class AuditTargets {
 
     AuditTargets() {}
 
-    /** What a request names. */
+    /** Extracts the targets of a request. */
     public static AuditTargets of(EtcdMethods method, ByteBuffer request) {
         return AuditedRequests.of(method).of(request);
     }
 
     /**
-     * Keys as the API names them.
+     * A key range in the API's notation.
      *
-     * @param key the first one
-     * @param end the one behind the last; empty for a single key, one zero byte for all from the first one on
-     * @param cut whether the bounds left only the beginning of them
+     * @param key the first key
+     * @param end the exclusive end; empty for a single key, one zero byte for all keys from {@code key} on
+     * @param cut whether the key or the end was truncated to fit the size limit
      */
     public record Range(byte[] key, byte[] end, boolean cut) {}
 
-    /** Something else, by its name in the API; the value is a text or a number. */
+    /** A target other than a key range, under its name in the API. The value is a string or a number. */
     public record Detail(String name, Object value) {}
 
-    /** The ranges of keys, in the order of the request. */
+    /** Returns the key ranges in request order. */
     public List<Range> ranges() {
         return ranges;
     }
 
-    /** How many ranges there are beyond these. */
+    /** Returns the number of ranges omitted because of the size limits. */
     public int leftOut() {
         return leftOut;
     }
 
-    /** The other things. */
+    /** Returns the targets other than key ranges. */
     public List<Detail> details() {
         return details;
     }
 
-    /** Adds keys whose bytes stand in a message; an end of no length is none. */
+    /** Adds a range, given as offsets into a message. An empty end means a single key. */
     void range(ByteBuffer message, int from, int to, int endFrom, int endTo) {
         if (ranges.size() == MAX_RANGES || bytes == MAX_KEY_BYTES) {
             leftOut++;

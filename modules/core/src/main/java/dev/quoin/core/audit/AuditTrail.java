@@ -9,7 +9,7 @@ import dev.quoin.core.caller.Callers;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One call on its way into the audit log. */
+/** Observes one call and reports it to the audit hook when it ends. */
 final class AuditTrail implements CallObserver {
     private final AuditHook hook;
     private final Callers callers;
@@ -24,7 +24,7 @@ final class AuditTrail implements CallObserver {
         this.trails = trails;
         this.call = call;
         this.targets = targets;
-        // Now, because the call itself may end the user or the token.
+        // Resolve the caller now, because the call itself may delete the user or invalidate the token.
         this.caller = caller();
     }
 
@@ -45,7 +45,7 @@ final class AuditTrail implements CallObserver {
 
     @Override
     public void ended(StatusCode code, String text, long atNanos, long nanos) {
-        // A token of a login that this member had not applied yet is known by now.
+        // If this member had not applied the login when the call began, it recognizes the token by now.
         Caller known = caller == null ? caller() : caller;
         hook.heard(new AuditRecord(
                 known == null ? Caller.ANONYMOUS : known,

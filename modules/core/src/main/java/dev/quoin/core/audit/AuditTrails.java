@@ -8,7 +8,7 @@ import dev.quoin.protocol.method.MethodKind;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the calls of one method for an audit hook. Safe for use by any thread. */
+/** Observes the calls of one method for an audit hook. Thread-safe. */
 public final class AuditTrails implements CallObserver.Source {
     private final AuditHook hook;
     private final Callers callers;
@@ -24,7 +24,7 @@ public final class AuditTrails implements CallObserver.Source {
         this.fields = AuditedRequests.of(method);
     }
 
-    /** For a hook that hears something; null for {@link AuditHook#NONE}. */
+    /** Returns an observer source for the hook, or null for {@link AuditHook#NONE}. */
     public static CallObserver.@Nullable Source of(AuditHook hook, Callers callers, EtcdMethods method) {
         return hook == AuditHook.NONE ? null : new AuditTrails(hook, callers, method);
     }
@@ -38,7 +38,7 @@ public final class AuditTrails implements CallObserver.Source {
         return method;
     }
 
-    /** Whether the client sends one message, which is the request. */
+    /** Returns true if the method is a server stream, whose only client message is the request. */
     boolean hasOneRequest() {
         return kind == MethodKind.SERVER_STREAM;
     }

@@ -8,10 +8,10 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which fields of a message may be told. All others are secrets, values, or of no interest, and are never looked at.
+ * The fields of a message that may be audited. All other fields are secrets, values or irrelevant, and are never read.
  */
 final class AuditedFields {
-    /** Of requests that name nothing. */
+    /** Audits no field. */
     static final AuditedFields NOTHING = new AuditedFields();
 
     private static final int HIGHEST_FIELD = 64;
@@ -20,39 +20,39 @@ final class AuditedFields {
     private int key = -1;
     private int end = -1;
 
-    /** Takes the present field of a message. */
+    /** Records the field at the reader's position. */
     private interface Field {
         void take(ByteBuffer message, WireReader at, AuditTargets targets);
     }
 
-    /** The field is a key, or the first one of a range. */
+    /** Declares a field as a key, or as the first key of a range. */
     AuditedFields key(int field) {
         key = field;
         return this;
     }
 
-    /** The field is a key, and another one the end of a range. */
+    /** Declares two fields as the first key and the exclusive end of a range. */
     AuditedFields range(int first, int behind) {
         end = behind;
         return key(first);
     }
 
-    /** The field is a number. */
+    /** Declares a numeric field. */
     AuditedFields number(String name, int field) {
         return add(field, (message, at, targets) -> targets.detail(name, at.number()));
     }
 
-    /** The field is a number that etcd's users know in hexadecimal. */
+    /** Declares an ID field, which is shown in hexadecimal as in etcd. */
     AuditedFields id(String name, int field) {
         return add(field, (message, at, targets) -> targets.detail(name, Long.toHexString(at.number())));
     }
 
-    /** The field is a text. */
+    /** Declares a string field. */
     AuditedFields text(String name, int field) {
         return add(field, (message, at, targets) -> targets.detail(name, new String(at.bytes(), UTF_8)));
     }
 
-    /** The field is a message. */
+    /** Declares a nested message. */
     AuditedFields inside(int field, AuditedFields inner) {
         return add(field, (message, at, targets) -> inner.read(message, at.from(), at.to(), targets));
     }
@@ -62,7 +62,7 @@ final class AuditedFields {
         return this;
     }
 
-    /** What a request names; of one that cannot be decoded, what stands before the damage. */
+    /** Extracts the targets of a request. For a malformed request, returns those decoded before the error. */
     AuditTargets of(ByteBuffer request) {
         if (this == NOTHING) {
             return AuditTargets.NOTHING;
@@ -71,7 +71,7 @@ final class AuditedFields {
         try {
             read(request, request.position(), request.limit(), targets);
         } catch (WireException e) {
-            // The handler says what is wrong with it.
+            // The handler reports the malformed request.
         }
         return targets;
     }

@@ -12,8 +12,8 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.*;
 
 /**
- * The fields of each method's request that the audit log may name. A new method has no default: it does not compile
- * without its line.
+ * The request fields that the audit log may contain, by method. The switch has no default, so a new method does not
+ * compile until it is listed.
  */
 final class AuditedRequests {
     private static final AuditedFields RANGE =
@@ -106,7 +106,7 @@ final class AuditedRequests {
             case LOCK_UNLOCK -> new AuditedFields().key(UnlockRequest.KEY_FIELD_NUMBER);
             case HEALTH_CHECK, HEALTH_WATCH ->
                 new AuditedFields().text("service", HealthCheckRequest.SERVICE_FIELD_NUMBER);
-            // A watch has a record of its own for each range: a stream has many.
+            // A stream carries many watches, so each watch gets its own record.
             case WATCH,
                     LEASE_KEEP_ALIVE,
                     LEASE_LEASES,

@@ -12,7 +12,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells an audit hook of every watch that is asked for: a stream has many, and may never end. */
+/** Reports every watch request to an audit hook, because a stream carries many watches and may never end. */
 public final class AuditedWatches implements WatchRules {
     private final WatchRules rules;
     private final Callers callers;
@@ -26,7 +26,7 @@ public final class AuditedWatches implements WatchRules {
         this.clock = clock;
     }
 
-    /** The same rules, heard of by a hook that hears something. */
+    /** Wraps the rules for auditing, or returns them unchanged if auditing is disabled. */
     public static WatchRules of(WatchRules rules, Callers callers, AuditHook hook, Clock clock) {
         return hook == AuditHook.NONE ? rules : new AuditedWatches(rules, callers, hook, clock);
     }

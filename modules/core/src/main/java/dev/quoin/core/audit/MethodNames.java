@@ -4,7 +4,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import java.util.Arrays;
 import java.util.List;
 
-/** What methods are called in records: the service and the method, as {@code KV/Put}. */
+/** Method names for audit records: the service and the method, such as {@code KV/Put}. */
 public final class MethodNames {
     static final String LOGIN = of(EtcdMethods.AUTHENTICATE);
 
@@ -15,7 +15,7 @@ public final class MethodNames {
         return path.substring(path.lastIndexOf('.', path.lastIndexOf('/')) + 1);
     }
 
-    /** Those of all methods. */
+    /** Returns the names of all methods. */
     public static List<String> all() {
         return Arrays.stream(EtcdMethods.values())
                 .map(MethodNames::of)

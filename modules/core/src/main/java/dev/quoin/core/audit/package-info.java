@@ -1,6 +1,4 @@
-/**
- * What is told of the calls of clients to who keeps a record of them: who asked for which keys, and what came of it.
- */
+/** Audit records of client calls: the caller, the keys and the outcome. */
 @NullMarked
 package dev.quoin.core.audit;
 

@@ -11,8 +11,8 @@ import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store as etcd's snapshot file: a bbolt file and behind it its SHA-256. Made piece by piece from one view, while
- * others write, with memory for a few pages. Used by one thread at a time.
+ * Streams the store as an etcd snapshot file: a bbolt file followed by its SHA-256. Reads from one view while writes
+ * continue, and buffers only a few pages. Used by one thread at a time.
  */
 public final class Backup implements AutoCloseable {
     /** The size of the checksum at the end. */
@@ -28,10 +28,7 @@ public final class Backup implements AutoCloseable {
         this.file = file;
     }
 
-    /**
-     * Begins a backup of what is committed now. Sweeps the store once, so this takes its time; no event loop may call
-     * it.
-     */
+    /** Starts a backup of the committed state. Scans the whole store once, so it must not run on an event loop. */
     public static Backup of(Store store) {
         Store.Pinned pinned = store.pin();
         StoreView view = pinned.view();
@@ -44,7 +41,7 @@ public final class Backup implements AutoCloseable {
         }
     }
 
-    /** The same of the store in a backend that no member uses. */
+    /** Starts a backup of a backend that no member is using. */
     public static Backup of(StorageBackend backend) {
         return of(Store.open(backend));
     }
@@ -54,7 +51,7 @@ public final class Backup implements AutoCloseable {
         return view.revision();
     }
 
-    /** The storage version in it, empty before the cluster has agreed on one. */
+    /** Returns the storage version, or an empty string if the cluster has not agreed on one. */
     public String version() {
         String version = ClusterTable.version(view.backend());
         return version == null ? "" : version;
@@ -65,7 +62,7 @@ public final class Backup implements AutoCloseable {
         return file.size() + TRAILER;
     }
 
-    /** The next bytes of the file; null at its end. */
+    /** Returns the next chunk of the file, or null at its end. */
     public @Nullable ByteBuffer next() {
         if (ended) {
             return null;

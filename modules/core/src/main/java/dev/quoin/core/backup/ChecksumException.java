@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The content of a snapshot does not fit the checksum at its end: bytes of it have changed. */
+/** Thrown if the content of a snapshot does not match its trailing checksum. */
 public final class ChecksumException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -18,7 +18,7 @@ public final class ChecksumException extends IOException {
         this.etcdText = "expected sha256 " + numbers(expected) + ", got " + numbers(actual);
     }
 
-    /** The same in the words of etcdutl, which shows bytes as numbers. */
+    /** Returns etcdutl's form of the message, which prints bytes as decimal numbers. */
     public String etcdText() {
         return etcdText;
     }

@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The lives of the members' data directories, by their ids. etcd knows of none, so a directory that is made for it
- * carries them in a row that etcd leaves alone: when it comes back, the members still know each other.
+ * The data directory IDs ("lives") of the members, by member ID. etcd has no such IDs, so an export stores them in a
+ * row that etcd ignores. The members then still recognize each other after the directory is imported again.
  */
 final class DirectoryLives {
     private static final int PAIR = 2 * Long.BYTES;
 
     private DirectoryLives() {}
 
-    /** The row: pairs of a member and its life. The exported member may not have told its own yet. */
+    /** Encodes pairs of member ID and directory ID. The exported member may not have published its own ID yet. */
     static byte[] row(ReadView view, long member, long life) {
         Map<Long, Long> lives = new TreeMap<>();
         for (Member known : ClusterTable.members(view)) {
@@ -34,7 +34,11 @@ final class DirectoryLives {
         return row.array();
     }
 
-    /** @throws IllegalArgumentException when the row is cut short */
+    /**
+     * Decodes the row.
+     *
+     * @throws IllegalArgumentException if the row is truncated
+     */
     static Map<Long, Long> read(byte[] row) {
         if (row.length % PAIR != 0) {
             throw new IllegalArgumentException("has " + row.length + " bytes, expected a multiple of " + PAIR);
@@ -47,8 +51,9 @@ final class DirectoryLives {
     }
 
     /**
-     * A request of the log as a member of Quoin is to apply it. An etcd that served the directory told its name without
-     * a life. Where the database has no lives, all directories are new ones, and those that the log tells are past.
+     * Sets the directory ID in a logged request that publishes member attributes. An etcd member that ran on the
+     * directory published its name without an ID. If the database has no directory IDs, all directories are new, and
+     * the IDs in the log are obsolete.
      */
     static ByteString of(ByteString command, Map<Long, Long> lives) throws InvalidProtocolBufferException {
         InternalRaftRequest request = InternalRaftRequest.parseFrom(command);

@@ -21,19 +21,19 @@ final class EtcdBuckets {
     static final byte[] TERM = name("term");
     /** In {@link #META}: the consensus configuration as JSON. */
     static final byte[] CONF_STATE = name("confState");
-    /** In {@link #META}: the version of etcd whose fields are there, as text. */
+    /** In {@link #META}: the etcd version that defines the schema, as text. */
     static final byte[] STORAGE_VERSION = name("storageVersion");
     /** In {@link #META}: the revision up to which history is to be removed. */
     static final byte[] SCHEDULED_COMPACT = name("scheduledCompactRev");
     /** In {@link #META}: the revision up to which history has been removed. */
     static final byte[] FINISHED_COMPACT = name("finishedCompactRev");
 
-    /** In {@link #META}, and unknown to etcd: the lives of data directories, where a member of Quoin wrote the file. */
+    /** In {@link #META}, only in files that Quoin wrote: the data directory IDs. etcd ignores it. */
     static final byte[] LIVES = name("quoinLives");
 
     /** In {@link #CLUSTER}: the version that all members understand, as text. */
     static final byte[] CLUSTER_VERSION = name("clusterVersion");
-    /** In {@link #CLUSTER}: which downgrade is under way, as JSON. */
+    /** In {@link #CLUSTER}: the downgrade in progress, as JSON. */
     static final byte[] DOWNGRADE = name("downgrade");
 
     /** The value of each row of {@link #MEMBERS_REMOVED}. */

@@ -20,8 +20,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory of a stopped etcd, 3.4 to 3.7: its database, and its log behind what the database has applied.
- * Changes nothing.
+ * Read-only access to the data directory of a stopped etcd 3.4 to 3.7 member: its database and the log entries that it
+ * has not applied.
  */
 public final class EtcdDirectory implements Closeable {
     private final EtcdFile database;
@@ -41,8 +41,8 @@ public final class EtcdDirectory implements Closeable {
     /**
      * Opens a directory.
      *
-     * @param walDir where the log lies, null for its place in the directory
-     * @throws IOException naming the file, page or record that is not as expected
+     * @param walDir the WAL directory, or null for the default location
+     * @throws IOException naming the invalid file, page or record
      */
     public static EtcdDirectory open(Path directory, @Nullable Path walDir) throws IOException {
         Path snap = directory.resolve("member").resolve("snap");
@@ -65,7 +65,7 @@ public final class EtcdDirectory implements Closeable {
         }
     }
 
-    /** A member that was stopped while it took over the state of another has that beside its own. */
+    /** Opens the newest database. A member stopped while installing a snapshot has the received one next to its own. */
     private static EtcdFile newest(Path db, Path snap, @Nullable Snapshot snapshot) throws IOException {
         EtcdFile own = EtcdFile.open(db, 0);
         if (snapshot == null || snapshot.getIndex() <= own.consistentIndex()) {
@@ -102,7 +102,7 @@ public final class EtcdDirectory implements Closeable {
         return database;
     }
 
-    /** Whose data it is. */
+    /** Returns the cluster ID and member ID of the directory. */
     public MemberIdentity identity() throws IOException {
         Metadata owner = log.owner();
         return new MemberIdentity(owner.getClusterID(), owner.getNodeID());
@@ -113,7 +113,7 @@ public final class EtcdDirectory implements Closeable {
         return index;
     }
 
-    /** The term of that entry. */
+    /** Returns the term of the entry at {@link #index}. */
     public long term() {
         return term;
     }
@@ -123,18 +123,18 @@ public final class EtcdDirectory implements Closeable {
         return EtcdConfiguration.of(database, log, snap);
     }
 
-    /** The last entry of the log. */
+    /** Returns the index of the last log entry. */
     public long lastIndex() {
         return Math.max(index, log.lastIndex());
     }
 
-    /** What was left out at the end of the log because it was not written whole, as one line; null for nothing. */
+    /** Returns a one-line description of the torn write discarded at the end of the log, or null if there is none. */
     public @Nullable String torn() {
         return log.torn();
     }
 
     /**
-     * The log behind what the database has applied, for an engine to begin with.
+     * Returns the log after the applied index, to initialize a consensus engine.
      *
      * @param configuration the Raft configuration at {@link #index}
      */

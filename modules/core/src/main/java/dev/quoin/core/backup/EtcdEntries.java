@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Entries of the log as etcd writes them and as Quoin does. Requests are the same in both. What goes with a change of a
- * member is JSON in etcd, an encoded member here; and an etcd before 3.6 has requests of its version 2 for two things.
+ * Converts log entries between etcd's format and Quoin's. Requests are identical. The context of a membership change is
+ * JSON in etcd and an encoded member here. etcd before 3.6 also uses v2 requests for member attributes and the cluster
+ * version.
  */
 final class EtcdEntries {
     private static final byte[] NO_DATA = new byte[0];
@@ -27,9 +28,9 @@ final class EtcdEntries {
     private EtcdEntries() {}
 
     /**
-     * Reads an entry of etcd.
+     * Converts an entry from etcd's format.
      *
-     * @param lives of the members' data directories, as the database tells them
+     * @param lives the data directory IDs stored in the database
      * @throws IllegalArgumentException naming the entry that cannot be decoded
      */
     static LoggedEntry fromEtcd(Entry entry, Map<Long, Long> lives) {
@@ -62,7 +63,10 @@ final class EtcdEntries {
         return new LoggedEntry(entry.getIndex(), entry.getTerm(), kind, changes, data);
     }
 
-    /** All changes of one entry carry the context of the first. No change at all ends a joint configuration. */
+    /**
+     * Converts the changes of one entry, which all get the first change's context. An empty list ends a joint
+     * configuration.
+     */
     private static List<MemberChange> fromEtcd(ConfChangeV2 change) {
         return change.getChangesList().stream()
                 .map(single -> fromEtcd(single.getType(), single.getNodeId(), change.getContext()))
@@ -79,7 +83,7 @@ final class EtcdEntries {
         return new MemberChange(kind, id, contextFromEtcd(id, context).toByteArray());
     }
 
-    /** A learner becomes a voter by an addition without context. */
+    /** Converts a context. A promotion is represented as an addition with an empty context. */
     private static ByteString contextFromEtcd(long id, ByteString json) {
         return json.isEmpty() || EtcdJson.promotes(json.toByteArray())
                 ? ByteString.EMPTY
@@ -90,9 +94,9 @@ final class EtcdEntries {
     }
 
     /**
-     * Writes an entry for etcd.
+     * Converts an entry to etcd's format.
      *
-     * @param version which no change of the cluster's version may exceed
+     * @param version the upper limit for cluster version changes
      */
     static Entry toEtcd(LoggedEntry entry, String version) {
         try {

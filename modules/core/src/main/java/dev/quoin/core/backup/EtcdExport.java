@@ -28,8 +28,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * Writes a member's data as a data directory that etcd starts from: the state as its database, the log behind it as its
- * write-ahead log. The member and the cluster keep their ids.
+ * Exports a member's data as an etcd data directory: the state becomes the database, and the later log entries become
+ * the WAL. The member ID and cluster ID are preserved.
  */
 public final class EtcdExport {
     private final StoreView view;
@@ -47,18 +47,18 @@ public final class EtcdExport {
     }
 
     /**
-     * Whose data it is.
+     * The member whose data is exported.
      *
-     * @param life of the member's data directory, 0 for none
+     * @param life the data directory ID, or 0 if there is none
      */
     public record Owner(MemberIdentity identity, long life) {}
 
     /**
-     * Writes a directory.
+     * Writes a data directory.
      *
-     * @param folder to write into; it is empty
-     * @param version the lowest etcd that is to start from it, such as 3.6.0
-     * @param progress gets the number of bytes written, and how many there will be
+     * @param folder the empty target directory
+     * @param version the lowest etcd version that must be able to start from it, such as 3.6.0
+     * @param progress receives the bytes written and the total size
      */
     public static void run(
             StorageBackend backend, LogReader log, Owner owner, Path folder, String version, Progress progress)
@@ -80,9 +80,9 @@ public final class EtcdExport {
         }
     }
 
-    /** Told how far it is. */
+    /** Receives the progress of an export. */
     public interface Progress {
-        /** So many bytes of so many. */
+        /** Reports the bytes written and the total size. */
         void at(long bytes, long of);
     }
 

@@ -16,8 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A database file of etcd: a snapshot, or the file {@code db} of a data directory. Rows are checked as they are read;
- * what is wrong with one is told with the file, the bucket and the row.
+ * An etcd database file: a snapshot, or the {@code db} file of a data directory. Rows are validated as they are read,
+ * and errors name the file, the bucket and the row.
  */
 public final class EtcdFile implements Closeable {
     private final Path path;
@@ -31,18 +31,18 @@ public final class EtcdFile implements Closeable {
     /**
      * Opens a file.
      *
-     * @param trailer how many bytes at its end do not belong to the database
-     * @throws IOException saying why it is no database of etcd
+     * @param trailer the number of trailing bytes that are not part of the database
+     * @throws IOException if the file is not an etcd database
      */
     public static EtcdFile open(Path path, int trailer) throws IOException {
         return open(path, BboltFile.open(path, trailer));
     }
 
     /**
-     * Opens a file that is not read from its path, because it is encrypted there.
+     * Opens a file that cannot be read directly from its path because it is encrypted.
      *
-     * @param path for messages
-     * @param file its bytes; closed with what is returned
+     * @param path used in messages
+     * @param file the decrypted content; closed when the result is closed
      */
     public static EtcdFile open(Path path, DiskFile file, int trailer) throws IOException {
         return open(path, BboltFile.open(path, file, trailer));
@@ -62,7 +62,11 @@ public final class EtcdFile implements Closeable {
 
     /** Visits a row. */
     interface RowReader {
-        /** @throws IllegalArgumentException when the row is not what it should be */
+        /**
+         * Reads one row.
+         *
+         * @throws IllegalArgumentException if the row is invalid
+         */
         void row(ByteBuffer key, ByteBuffer value);
     }
 
@@ -70,7 +74,7 @@ public final class EtcdFile implements Closeable {
         return path;
     }
 
-    /** How many bytes the database takes. */
+    /** Returns the database size in bytes. */
     public long size() {
         return file.size();
     }
@@ -79,7 +83,7 @@ public final class EtcdFile implements Closeable {
         return file;
     }
 
-    /** Visits the rows of a bucket in order; none where there is no such bucket. */
+    /** Visits the rows of a bucket in order. A missing bucket has no rows. */
     void rows(byte[] name, RowReader reader) throws IOException {
         Bucket bucket = file.root().bucket(name);
         if (bucket == null) {
@@ -129,17 +133,17 @@ public final class EtcdFile implements Closeable {
         return value == null ? null : ByteBuffer.wrap(value).getLong();
     }
 
-    /** The index of the last entry of the log that is applied; 0 when that was never stored. */
+    /** Returns the index of the last applied entry, or 0 if none is stored. */
     public long consistentIndex() throws IOException {
         return number(EtcdBuckets.CONSISTENT_INDEX);
     }
 
-    /** The term of that entry; 0 in files before etcd 3.5. */
+    /** Returns the term of the last applied entry, or 0 for files before etcd 3.5. */
     public long term() throws IOException {
         return number(EtcdBuckets.TERM);
     }
 
-    /** The revision up to which history is given up, or null. */
+    /** Returns the revision of the latest scheduled or finished compaction, or null. */
     @Nullable
     Long compacted() throws IOException {
         Long scheduled = revision(EtcdBuckets.SCHEDULED_COMPACT);
@@ -147,7 +151,7 @@ public final class EtcdFile implements Closeable {
         return scheduled == null || finished != null && finished > scheduled ? finished : scheduled;
     }
 
-    /** The revision up to which what was given up is removed, or null. */
+    /** Returns the revision of the latest finished compaction, or null. */
     @Nullable
     Long compactedDone() throws IOException {
         return revision(EtcdBuckets.FINISHED_COMPACT);
@@ -164,7 +168,7 @@ public final class EtcdFile implements Closeable {
         return value == null ? "" : new String(value, UTF_8);
     }
 
-    /** The lives of the members' data directories; none unless a member of Quoin was exported to this file. */
+    /** Returns the members' data directory IDs. Empty unless the file was exported from Quoin. */
     Map<Long, Long> lives() throws IOException {
         byte[] row = required(EtcdBuckets.META).get(EtcdBuckets.LIVES);
         try {
@@ -182,7 +186,7 @@ public final class EtcdFile implements Closeable {
         return new String(name, UTF_8);
     }
 
-    /** Revisions and lease ids as etcd's users know them, names as they are. */
+    /** Formats a row key for a message. Revisions and lease IDs use etcd's notation; names are unchanged. */
     private static String shown(byte[] bucket, ByteBuffer key) {
         byte[] bytes = new byte[key.remaining()];
         key.get(key.position(), bytes);

@@ -31,7 +31,11 @@ final class EtcdMembers {
     private final List<Long> removed = new ArrayList<>();
     private final Membership confState;
 
-    /** @throws IOException naming the row that cannot be decoded */
+    /**
+     * Reads the membership rows.
+     *
+     * @throws IOException naming the row that cannot be decoded
+     */
     EtcdMembers(EtcdFile file) throws IOException {
         file.rows(EtcdBuckets.MEMBERS, (key, value) -> {
             long id = id(key);

@@ -13,17 +13,17 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's whole state on its way to an etcd: as etcd's database file, written while it is read, with memory for a
- * few pages. Used by one thread.
+ * Streams a member's state to an etcd peer as an etcd database file. The file is generated while it is read, with only
+ * a few pages in memory. Used by one thread.
  */
 public final class EtcdSnapshot implements SnapshotSource {
-    /** What an etcd before 3.7 is told of a cluster that has no version yet. */
+    /** The version reported to etcd before 3.7 if the cluster has no version yet. */
     private static final String NO_VERSION = "3.0.0";
 
     /**
-     * An etcd ends itself over a database whose cluster has a higher version than its own, and on the way back from
-     * Quoin an earlier one may be there already. So all get the lowest version that may share a cluster; the leader
-     * tells those the right one that can bear it.
+     * The highest cluster version written to a snapshot. etcd exits if a database's cluster version is above its own,
+     * and an older etcd member may already have joined during a rollback from Quoin. Every receiver therefore gets the
+     * lowest version that can share a cluster. The leader later sends the actual version to members that support it.
      */
     private static final String MOST = "3.5.0";
 
@@ -34,7 +34,7 @@ public final class EtcdSnapshot implements SnapshotSource {
     private @Nullable ByteBuffer piece;
     private boolean open = true;
 
-    /** Over a view, which it closes in the end. */
+    /** Creates a snapshot that takes ownership of the view. */
     public EtcdSnapshot(SnapshotMeta meta, StoreView view) {
         this.meta = meta;
         this.view = view;
@@ -49,10 +49,10 @@ public final class EtcdSnapshot implements SnapshotSource {
     }
 
     /**
-     * Fills an empty backend with the state that came from an etcd, which is under etcd's rules.
+     * Fills an empty backend with a snapshot received from etcd, and puts the state under etcd's rules.
      *
-     * @param file is closed by who opened it
-     * @throws IOException naming the page or the row that is not as expected
+     * @param file the snapshot; the caller closes it
+     * @throws IOException naming the invalid page or row
      */
     public static void install(EtcdFile file, StorageBackend fresh, SnapshotMeta meta) throws IOException {
         Restorer.Target target = new Restorer.Target(meta.index(), meta.term(), 0, null, meta.membership());
@@ -65,7 +65,7 @@ public final class EtcdSnapshot implements SnapshotSource {
         return meta;
     }
 
-    /** An etcd before 3.7 wants the members as a tree of version 2 ahead of the file. */
+    /** Returns the members as a v2 store, which etcd before 3.7 expects ahead of the file. */
     @Override
     public byte[] announcement() {
         return V2Store.of(view.backend(), meta.index(), version == null ? NO_VERSION : version);

@@ -25,14 +25,18 @@ final class EtcdView {
     private byte[] lives = Keys.EMPTY;
 
     /**
-     * Where the store stands in the log.
+     * The store's position in the log.
      *
-     * @param index of the last applied entry
-     * @param term of that entry
+     * @param index the index of the last applied entry
+     * @param term the term of that entry
      */
     record Position(long index, long term) {}
 
-    /** @param version the version to write for the cluster and the storage, null for the one that is stored */
+    /**
+     * Creates a view.
+     *
+     * @param version the cluster and storage version to write, or null for the stored version
+     */
     EtcdView(StoreView store, Position position, @Nullable String version) {
         this.store = store;
         this.view = store.backend();
@@ -40,7 +44,7 @@ final class EtcdView {
         this.version = version == null ? ClusterTable.version(view) : version;
     }
 
-    /** Adds the lives of data directories, for a member that may come back. */
+    /** Adds the data directory IDs, for a member that may be imported again. */
     EtcdView lives(byte[] row) {
         lives = row;
         return this;
@@ -109,7 +113,7 @@ final class EtcdView {
         if (lives.length > 0) {
             bucket.put(EtcdBuckets.LIVES, lives);
         }
-        // What is compacted but not removed yet, etcd removes when it starts.
+        // etcd finishes a scheduled compaction when it starts.
         if (store.compacted() > 0) {
             bucket.put(EtcdBuckets.SCHEDULED_COMPACT, new RevisionKey(store.compacted(), 0, false).encode());
         }

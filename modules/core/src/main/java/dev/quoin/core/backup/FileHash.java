@@ -9,16 +9,16 @@ import java.util.zip.CRC32C;
  * The hash of the keys and their history in a file, as etcd computes it for {@code HashKV}.
  *
  * @param hash the hash, an unsigned number
- * @param revision up to which it goes
- * @param compacted the compacted revision, -1 for none
+ * @param revision the last revision included
+ * @param compacted the compacted revision, or -1 if there is none
  */
 public record FileHash(int hash, long revision, long compacted) {
     /**
-     * Reads a file's keys.
+     * Hashes the keys of a file.
      *
-     * @param asked the revision up to which, 0 for all
-     * @throws IOException naming the file and what is wrong with it
-     * @throws IllegalArgumentException when the revision is compacted or in the future
+     * @param asked the last revision to include, or 0 for all
+     * @throws IOException naming the file and the defect
+     * @throws IllegalArgumentException if the revision is compacted or in the future
      */
     public static FileHash of(EtcdFile file, long asked) throws IOException {
         Long known = file.compacted();
@@ -36,12 +36,12 @@ public record FileHash(int hash, long revision, long compacted) {
         return new FileHash((int) walk.crc.getValue(), revision, walk.compacted);
     }
 
-    /** Three walks over the bucket. What a compaction is to leave is known only at the end of the second. */
+    /** Makes three passes over the bucket. The rows that a compaction would keep are known only after the second. */
     private static final class Walk {
         private final EtcdFile file;
         private final long compacted;
         private final CRC32C crc = new CRC32C();
-        /** For each key the ordinal of the row in force, negative for a deletion; only where there was a compaction. */
+        /** The ordinal of each key's latest row, negated for a tombstone. Filled only if there was a compaction. */
         private final LongMap inForce = new LongMap();
 
         private long live;
@@ -99,7 +99,7 @@ public record FileHash(int hash, long revision, long compacted) {
                 return true;
             }
             if (live == 0) {
-                // etcd, where it would keep nothing, takes it that nothing is to be left out.
+                // If no key would be kept, etcd treats the empty set as "no filter".
                 return !revision.tombstone() || revision.main() < compacted;
             }
             return !revision.tombstone() && inForce.get(LongMap.hash(KvRecord.keyOf(value))) == ordinal;

@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether a process holds etcd's kind of lock ({@code flock}) on a file. Java's own locks are of another kind
- * and do not notice; the kernel lists both. Where it does not, nothing is known and nothing is refused.
+ * Detects whether a process holds an {@code flock} lock, which etcd uses, on a file. Java's file locks are of a
+ * different kind and do not conflict with it, so this class reads the kernel's lock list. If the list is unavailable,
+ * the check passes.
  */
 final class FileLocks {
     private static final Path LISTED = Path.of("/proc/locks");
@@ -16,7 +17,11 @@ final class FileLocks {
 
     private FileLocks() {}
 
-    /** @throws IOException naming the process that has the file open */
+    /**
+     * Requires that the file is not locked.
+     *
+     * @throws IOException naming the process that holds the lock
+     */
     static void requireFree(Path file) throws IOException {
         if (!Files.isReadable(LISTED)) {
             return;

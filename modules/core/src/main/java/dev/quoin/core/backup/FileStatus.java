@@ -9,19 +9,19 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * What {@code etcdutl snapshot status} says of a file.
+ * The status of a file, as {@code etcdutl snapshot status} reports it.
  *
- * @param hash over the names, keys and values of all buckets
+ * @param hash the hash of the names, keys and values of all buckets
  * @param revision the last revision that changed a key
- * @param totalKeys how many keys there are now
- * @param totalSize of the database in bytes
- * @param version of etcd that wrote it, empty before 3.6
+ * @param totalKeys the number of live keys
+ * @param totalSize the database size in bytes
+ * @param version the etcd version that wrote the file, empty before 3.6
  */
 public record FileStatus(int hash, long revision, long totalKeys, long totalSize, String version) {
     /**
-     * Reads a whole file, and checks every page of it.
+     * Reads a whole file and validates every page.
      *
-     * @throws IOException naming the file and what is wrong with it
+     * @throws IOException naming the file and the defect
      */
     public static FileStatus of(EtcdFile file) throws IOException {
         file.bbolt().check();

@@ -13,9 +13,8 @@ import dev.quoin.etcd.files.bbolt.Rows;
 import java.nio.ByteBuffer;
 
 /**
- * etcd's bucket {@code key}: all versions of all keys in the order of revisions. The revision table gives the order,
- * and names the place of each version. How much there is follows from the tables of versions, which are swept in their
- * own order.
+ * etcd's {@code key} bucket: all versions of all keys in revision order. The revision table provides the order and the
+ * location of each version. The size is computed by scanning the version tables in their own order.
  */
 final class KeyBucket implements BucketSource {
     private final StoreView view;
@@ -48,7 +47,7 @@ final class KeyBucket implements BucketSource {
         return new KeyRows(view);
     }
 
-    /** Sums up what each table will give to the bucket. */
+    /** Sums the rows and bytes that each table contributes to the bucket. */
     private final class Measure {
         private long rows;
         private long bytes;

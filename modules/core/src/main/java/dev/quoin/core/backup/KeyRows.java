@@ -50,7 +50,7 @@ final class KeyRows implements Rows {
                 }
                 on = changes.load(journal);
             } else if (change.overtaken() == null || change.row().revision() > view.compacted()) {
-                // As in etcd, a compaction removes an overtaken version, although the row that carries it stays.
+                // As in etcd, a compaction removes a superseded version, although the row that holds it remains.
                 show(change);
                 return true;
             }

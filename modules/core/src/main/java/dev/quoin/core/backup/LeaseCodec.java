@@ -5,8 +5,8 @@ import dev.quoin.core.wire.WireReader;
 import java.nio.ByteBuffer;
 
 /**
- * A lease's row: in the table two numbers, TTL and what was left; in etcd's bucket a message with id (1), TTL (2), what
- * was left (3).
+ * Converts leases. A table row has two numbers, the TTL and the remaining TTL. etcd's bucket has a message with the
+ * fields ID (1), TTL (2) and remaining TTL (3).
  */
 final class LeaseCodec {
     private static final int ID = 1;
@@ -33,9 +33,9 @@ final class LeaseCodec {
     }
 
     /**
-     * The table's row for a lease.
+     * Converts etcd's message to a table row.
      *
-     * @throws IllegalArgumentException when the message is not that of the lease with this id
+     * @throws IllegalArgumentException if the message is not a lease with this ID
      */
     static byte[] fromEtcd(long id, ByteBuffer message) {
         WireReader reader = new WireReader();

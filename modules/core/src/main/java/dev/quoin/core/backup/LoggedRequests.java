@@ -5,11 +5,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 
 /**
- * Requests of the log as the state machine reads them. An etcd before 3.6 that is a member writes some in the form of
- * its version 2, and waits for them to come back unchanged: so the log keeps them, and they are translated here.
+ * Translates logged requests for the state machine. An etcd member before 3.6 proposes some requests in v2 format and
+ * expects them back unchanged, so the log keeps the original and translation happens here.
  */
 public final class LoggedRequests {
-    /** The first byte of a request of version 2: its id, or its method. One of version 3 begins with neither. */
+    /** The first byte of a v2 request is the tag of its ID or its method. A v3 request starts with neither. */
     private static final byte ID = 0x08;
 
     private static final byte METHOD = 0x12;
@@ -17,12 +17,12 @@ public final class LoggedRequests {
 
     private LoggedRequests() {}
 
-    /** Whether it is a request of version 2. */
+    /** Returns true for a v2 request. */
     public static boolean isFormer(byte[] command) {
         return command[0] == ID || command[0] == METHOD;
     }
 
-    /** Returns true for the request by which a member tells its name and its client URLs. */
+    /** Returns true if the request publishes the name and client URLs of the given member. */
     public static boolean publishes(byte[] command, long member) {
         try {
             InternalRaftRequest request = InternalRaftRequest.parseFrom(modern(command));
@@ -33,7 +33,7 @@ public final class LoggedRequests {
         }
     }
 
-    /** A request of version 3, which nearly all are already. */
+    /** Returns the request in v3 format, translating it if necessary. */
     public static byte[] modern(byte[] command) {
         if (!isFormer(command)) {
             return command;

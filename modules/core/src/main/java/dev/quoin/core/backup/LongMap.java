@@ -1,12 +1,12 @@
 package dev.quoin.core.backup;
 
-/** Numbers by numbers other than 0, without an object for each: 16 bytes a place, at most two thirds of them taken. */
+/** A primitive hash map with non-zero long keys and long values. Uses 16 bytes per slot and a load factor of 2/3. */
 final class LongMap {
     private long[] keys = new long[1 << 12];
     private long[] values = new long[1 << 12];
     private int count;
 
-    /** The number of a key, 0 where there is none. */
+    /** Returns the value of a key, or 0 if it is absent. */
     long get(long key) {
         return values[place(key)];
     }
@@ -47,8 +47,7 @@ final class LongMap {
     }
 
     /**
-     * A number for a byte string, never 0; of a million strings two have the same with a chance of one in thirty
-     * million.
+     * Hashes a byte string to a non-zero value. Among 1 million strings, a collision has a chance of 1 in 30 million.
      */
     static long hash(byte[] text) {
         long hash = 0xcbf29ce484222325L;

@@ -17,20 +17,17 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/**
- * The first state of a member of a new cluster that begins with the keys of a backup. All of its members do the same.
- */
+/** Builds the initial state of a member of a new cluster from a backup. All members build the same state. */
 public final class Restored {
     private static final long TERM = 1;
 
     private Restored() {}
 
     /**
-     * Fills a backend, as if the founding members had been added already.
+     * Fills a backend as if the founding members had already been added.
      *
-     * @param bumpRevision by how much the present revision is raised; with more than 0 all of history counts as
-     *     compacted
-     * @param progress gets the number of bytes read so far
+     * @param bumpRevision the amount added to the current revision; if positive, all history is marked as compacted
+     * @param progress receives the number of bytes read so far
      */
     public static void fill(
             EtcdFile file, StorageBackend backend, FoundingMembers founders, long bumpRevision, LongConsumer progress)
@@ -40,8 +37,8 @@ public final class Restored {
     }
 
     /**
-     * The log of such a member. It begins behind the additions of all members, where the state stands: whoever joins
-     * later must get that state, and would not with a log that reaches back to the first entry.
+     * Returns the log of a restored member. It starts after the additions of the founding members, so that a member
+     * that joins later must receive a snapshot. With a log that starts at index 1, it would miss the restored state.
      */
     public static LogSeed log(FoundingMembers founders) {
         Set<Long> voters = founders.members().stream().map(Member::getID).collect(Collectors.toSet());
@@ -50,7 +47,7 @@ public final class Restored {
         return new LogSeed(state, TERM, 0, state.index(), Collections.emptyIterator());
     }
 
-    /** The log of a member that goes on with its state alone, on another consensus engine. */
+    /** Returns an empty log for a member that keeps only its state and switches to another consensus engine. */
     public static LogSeed goOn(StorageBackend backend) {
         Store.Pinned pinned = Store.open(backend).pin();
         try (StoreView view = pinned.view()) {
@@ -60,7 +57,7 @@ public final class Restored {
         }
     }
 
-    /** Fills a backend with the state of a member of etcd that keeps its place in its cluster, and gives its log. */
+    /** Fills a backend with the state of an etcd member that stays in its cluster, and returns its log. */
     public static LogSeed takeOver(EtcdDirectory etcd, StorageBackend backend, LongConsumer progress)
             throws IOException {
         Membership configuration = etcd.configuration();

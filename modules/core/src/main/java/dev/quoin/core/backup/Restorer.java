@@ -26,9 +26,7 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Fills an empty storage backend from a database of etcd, row by row, in memory for a few of them. Used by one thread.
- */
+/** Fills an empty storage backend from an etcd database, with only a few rows in memory. Used by one thread. */
 public final class Restorer {
     private final EtcdFile file;
     private final RevisionLoader loader;
@@ -44,13 +42,12 @@ public final class Restorer {
     }
 
     /**
-     * What the filled store is to be.
+     * The parameters of the restored store.
      *
-     * @param index the last entry of the log that counts as applied
-     * @param term of that entry
-     * @param bumpRevision by how much the present revision is raised; with more than 0 all of history counts as
-     *     compacted
-     * @param members who the members are, or null for those of the file
+     * @param index the applied index
+     * @param term the term of that entry
+     * @param bumpRevision the amount added to the current revision; if positive, all history is marked as compacted
+     * @param members the members, or null to use those of the file
      * @param configuration the Raft configuration at the index, which selects among the members of the file; null to
      *     derive it from the members
      */
@@ -69,8 +66,8 @@ public final class Restorer {
     /**
      * Fills a backend.
      *
-     * @param progress gets the number of bytes read so far, every now and then
-     * @throws IOException naming the file, the page or the row that is not as expected
+     * @param progress periodically receives the number of bytes read so far
+     * @throws IOException naming the invalid file, page or row
      */
     public static void run(EtcdFile file, StorageBackend backend, Target target, LongConsumer progress)
             throws IOException {
@@ -205,7 +202,7 @@ public final class Restorer {
         ClusterTable.configuration(loader.rows(0), configuration);
     }
 
-    /** Another cluster that begins with this data is not being downgraded. */
+    /** Copies a downgrade in progress. Not called for a new cluster, which does not inherit the downgrade. */
     private void downgrade(ByteBuffer key, ByteBuffer value) {
         if (key.equals(ByteBuffer.wrap(EtcdBuckets.DOWNGRADE))) {
             String target = EtcdJson.downgradeTarget(Keys.copy(value));

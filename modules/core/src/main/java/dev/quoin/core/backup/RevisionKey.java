@@ -26,9 +26,9 @@ record RevisionKey(long main, long sub, boolean tombstone) {
     }
 
     /**
-     * Reads a key.
+     * Decodes a key.
      *
-     * @throws IllegalArgumentException saying what is wrong with it
+     * @throws IllegalArgumentException if it is malformed
      */
     static RevisionKey read(ByteBuffer key) {
         int at = key.position();

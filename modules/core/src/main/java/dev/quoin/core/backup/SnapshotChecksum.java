@@ -9,8 +9,8 @@ import java.security.MessageDigest;
 import java.util.function.LongConsumer;
 
 /**
- * The SHA-256 behind the database in a snapshot file. A database itself is whole blocks of 512 bytes, so the size tells
- * which it is.
+ * The SHA-256 that follows the database in a snapshot file. A database is a multiple of 512 bytes, so the file size
+ * shows whether a checksum is present.
  */
 public final class SnapshotChecksum {
     private static final int BLOCK = 512;
@@ -18,17 +18,17 @@ public final class SnapshotChecksum {
 
     private SnapshotChecksum() {}
 
-    /** How many bytes of a file are its checksum: 32, or 0 for a database that was copied. */
+    /** Returns the size of the file's checksum: 32, or 0 for a copied database file. */
     public static int size(DiskFile file) throws IOException {
         return file.size() % BLOCK == Backup.TRAILER ? Backup.TRAILER : 0;
     }
 
     /**
-     * Compares a file with the checksum at its end.
+     * Verifies a file against its trailing checksum.
      *
-     * @param path for messages
-     * @param progress gets the number of bytes read so far
-     * @throws ChecksumException when they differ
+     * @param path used in messages
+     * @param progress receives the number of bytes read so far
+     * @throws ChecksumException if they differ
      */
     public static void verify(Path path, DiskFile file, LongConsumer progress) throws IOException {
         MessageDigest digest = Backup.sha256();

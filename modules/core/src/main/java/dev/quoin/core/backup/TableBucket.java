@@ -8,10 +8,7 @@ import dev.quoin.etcd.files.bbolt.Rows;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A bucket whose rows are those of a table, with the same keys in the same order, and values that may be written in
- * another way.
- */
+/** A bucket with the same keys and order as a table. Values may be re-encoded. */
 final class TableBucket implements BucketSource {
     private final byte[] name;
     private final ReadView view;
@@ -19,7 +16,7 @@ final class TableBucket implements BucketSource {
     private final Values value;
     private @Nullable Size size;
 
-    /** How a table's row is written into the bucket. */
+    /** Converts a table row to a bucket value. */
     interface Values {
         ByteBuffer of(ByteBuffer key, ByteBuffer row);
     }
@@ -31,7 +28,7 @@ final class TableBucket implements BucketSource {
         this.value = value;
     }
 
-    /** A bucket with the rows as they are. */
+    /** Returns a bucket with the table's rows unchanged. */
     static TableBucket same(byte[] name, ReadView view, Table table) {
         return new TableBucket(name, view, table, (key, row) -> row);
     }

@@ -20,9 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Requests of etcd's version 2, by which an etcd before 3.6 tells the names of members and the cluster's version. They
- * stand in the log as they are, or in the second field of a request of version 3. They become requests of version 3;
- * what else version 2 could do has no place any more and becomes an entry without content.
+ * Translates the v2 requests with which etcd before 3.6 publishes member names and the cluster version. They appear in
+ * the log either bare or in field 2 of a v3 request. These become v3 requests; all other v2 requests become empty
+ * entries.
  */
 final class V2Requests {
     private static final int V2_FIELD = 2;
@@ -34,7 +34,7 @@ final class V2Requests {
 
     private record V2(long id, String method, String path, String value) {}
 
-    /** The data of an entry as a request of version 3, which most are already. */
+    /** Returns the data of an entry as a v3 request, translating it if necessary. */
     static ByteString modern(ByteString data) throws InvalidProtocolBufferException {
         if (data.isEmpty()) {
             return data;
@@ -43,7 +43,7 @@ final class V2Requests {
         try {
             request = InternalRaftRequest.parseFrom(data);
         } catch (InvalidProtocolBufferException e) {
-            // The path of a bare request stands where version 3 has a message.
+            // A bare v2 request has its path in a field where v3 expects a message.
             V2 bare = read(data);
             if (!METHODS.contains(bare.method)) {
                 throw e;
@@ -88,7 +88,7 @@ final class V2Requests {
                 .toByteString();
     }
 
-    /** Id (1), method (2), path (3), value (4). */
+    /** Decodes the fields ID (1), method (2), path (3) and value (4). */
     private static V2 read(ByteString bytes) throws InvalidProtocolBufferException {
         try {
             CodedInputStream in = bytes.newCodedInput();

@@ -12,8 +12,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The cluster as a tree of etcd's version 2. An etcd before 3.7 reads it out of the file of a snapshot when it starts,
- * and finds nothing in it that the database does not tell as well.
+ * The cluster's membership and version as an etcd v2 store. etcd before 3.7 reads it from the snapshot file at startup.
+ * It only duplicates information in the database.
  */
 final class V2Store {
     private final long index;

@@ -1,6 +1,5 @@
 /**
- * etcd's snapshot file, and what is in it: Quoin's tables as etcd's buckets, and back. {@code docs/formats.md} says
- * which row becomes which.
+ * Converts between Quoin's tables and the buckets of etcd's snapshot file. {@code docs/formats.md} lists the mapping.
  */
 @NullMarked
 package dev.quoin.core.backup;

@@ -9,14 +9,14 @@ import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 
 /**
- * Refuses what adds something while any member's alarm NOSPACE stands, and whatever changes keys or leases while an
- * alarm CORRUPT does. The alarms are part of the state, so all members refuse alike. Used by the apply thread.
+ * Rejects requests that add data while any member has a NOSPACE alarm, and all changes to keys and leases during a
+ * CORRUPT alarm. Alarms are replicated state, so all members reject the same requests. Used by the apply thread.
  */
 public final class AlarmGate {
     private boolean exhausted;
     private boolean corrupt;
 
-    /** As the store stands. */
+    /** Creates a gate from the alarms in the store. */
     public static AlarmGate of(Store store) {
         AlarmGate capacity = new AlarmGate();
         try (StoreView view = store.openView()) {
@@ -25,7 +25,7 @@ public final class AlarmGate {
         return capacity;
     }
 
-    /** Alarms have changed. */
+    /** Reloads the alarms after they have changed. */
     public void look(StoreView view) {
         exhausted = !Alarms.list(view.backend(), AlarmType.NOSPACE).isEmpty();
         corrupt = !Alarms.list(view.backend(), AlarmType.CORRUPT).isEmpty();
@@ -49,7 +49,7 @@ public final class AlarmGate {
         }
     }
 
-    /** Whether a transaction may add something, whichever way it goes. */
+    /** Returns true if any branch of a transaction contains a put. */
     public static boolean adds(TxnRequest request) {
         return request.getSuccessList().stream().anyMatch(AlarmGate::adds)
                 || request.getFailureList().stream().anyMatch(AlarmGate::adds);

@@ -4,8 +4,8 @@ import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.protocol.rpc.AlarmRequest;
 
 /**
- * Marks alarms that a member raises by itself, in a field that etcd's {@code AlarmRequest} does not have; what an
- * operator raises has no mark.
+ * Marks alarms that a member raises automatically, in a field that etcd's {@code AlarmRequest} does not have. An
+ * operator's alarms have no mark.
  */
 final class AlarmOrigin {
     private AlarmOrigin() {}

@@ -9,7 +9,7 @@ import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.AlarmRequest.AlarmAction;
 import dev.quoin.protocol.rpc.AlarmType;
 
-/** Raises and clears alarms through the log. Safe for use by any thread. */
+/** Raises and clears alarms through the log. Thread-safe. */
 public final class AlarmRaiser {
     private final Store store;
     private final Proposer proposer;
@@ -19,14 +19,14 @@ public final class AlarmRaiser {
         this.proposer = proposer;
     }
 
-    /** Whether an alarm of this type stands for a member. */
+    /** Returns true if a member has an active alarm of this type. */
     public boolean isRaised(AlarmType type, long memberId) {
         try (StoreView view = store.openView()) {
             return Alarms.list(view.backend(), type).stream().anyMatch(alarm -> alarm.getMemberID() == memberId);
         }
     }
 
-    /** Whether such an alarm was raised by the member itself, and not by hand. */
+    /** Returns true if the alarm is active and was raised automatically, not by an operator. */
     public boolean isOwn(AlarmType type, long memberId) {
         try (StoreView view = store.openView()) {
             return Alarms.isOwn(view.backend(), type, memberId);
@@ -36,7 +36,7 @@ public final class AlarmRaiser {
     /**
      * Proposes to raise an alarm.
      *
-     * @param done runs when the outcome is known, whichever it is; on any thread, must not block
+     * @param done runs on any thread after success or failure; must not block
      */
     public void raise(AlarmType type, long memberId, Runnable done) {
         propose(AlarmAction.ACTIVATE, type, memberId, done);

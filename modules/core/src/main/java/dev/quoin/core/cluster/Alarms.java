@@ -15,16 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The alarms that are raised, and by which member: rows of four bytes of alarm type and eight of member id. The value
- * is empty for an alarm that somebody raised by hand, and one byte for one that the member itself raised and so may
- * lift by itself.
+ * The active alarms. A row's key is the alarm type (4 bytes) and the member ID (8 bytes). Its value is empty if an
+ * operator raised the alarm, and one byte if the member raised it automatically and so may also clear it.
  */
 public final class Alarms {
     private static final byte[] OWN = {1};
 
     private final ResponseHeaders headers;
 
-    /** With a writer of headers. */
+    /** Creates the alarm operations. */
     public Alarms(ResponseHeaders headers) {
         this.headers = headers;
     }
@@ -53,7 +52,7 @@ public final class Alarms {
                 }
             }
             case UNRECOGNIZED -> {
-                // Of a newer protocol: nothing to do, as nothing is known of it.
+                // Ignore an action from a newer protocol version.
             }
         }
         return response.build().toByteArray();
@@ -64,7 +63,7 @@ public final class Alarms {
         return list(view, type.getNumber());
     }
 
-    /** The alarms of a type, which may be one that only a newer server knows, or with 0 of all types. */
+    /** Returns the alarms of a numeric type, which may be known only to a newer server. Type 0 selects all alarms. */
     public static List<AlarmMember> list(ReadView view, int type) {
         List<AlarmMember> alarms = new ArrayList<>();
         try (Cursor rows = view.cursor(Tables.ALARM, null, null)) {
@@ -87,7 +86,7 @@ public final class Alarms {
         return standing != null && !standing.hasRemaining();
     }
 
-    /** Whether an alarm stands that the member raised by itself. */
+    /** Returns true if the alarm is active and was raised automatically. */
     public static boolean isOwn(ReadView view, AlarmType type, long memberId) {
         AlarmMember alarm =
                 AlarmMember.newBuilder().setAlarm(type).setMemberID(memberId).build();
@@ -95,7 +94,7 @@ public final class Alarms {
         return standing != null && standing.hasRemaining();
     }
 
-    /** The row of an alarm. */
+    /** Returns the row key of an alarm. */
     public static byte[] row(AlarmMember alarm) {
         return ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
                 .putInt(alarm.getAlarmValue())

@@ -7,9 +7,9 @@ import dev.quoin.protocol.rpc.Member;
 import java.io.IOException;
 
 /**
- * What goes with a change of a member in the log. Under etcd's rules it is JSON, as etcd writes it. Under the former
- * ones it is the member as the API shows it, encoded, and nothing for a promotion. The first byte tells the two apart,
- * so an entry means the same however old it is.
+ * Encodes the context of a membership change in the log. Under etcd's rules it is etcd's JSON. Under the legacy rules
+ * it is the encoded API member, or empty for a promotion. The first byte distinguishes the formats, so an entry keeps
+ * its meaning when the rules change.
  */
 public final class ChangeContext {
     private static final byte JSON = '{';
@@ -18,16 +18,16 @@ public final class ChangeContext {
     private ChangeContext() {}
 
     /**
-     * A change to be proposed, other than a promotion.
+     * Creates a change other than a promotion.
      *
-     * @param member as the change makes it; a learner may have a {@link LearnerLimit}
+     * @param member the member after the change; a learner may carry a {@link LearnerLimit}
      * @param json whether the state is under etcd's rules
      */
     public static MemberChange change(Kind kind, Member member, boolean json) {
         return new MemberChange(kind, member.getID(), json ? json(kind, member) : member.toByteArray());
     }
 
-    /** The change by which a learner becomes a voter. */
+    /** Creates the change that promotes a learner to a voter. */
     public static MemberChange promotion(long id, boolean json) {
         byte[] context =
                 json ? EtcdJson.memberChange(Member.newBuilder().setID(id).build(), true) : NOTHING;
@@ -44,24 +44,24 @@ public final class ChangeContext {
         return change.context().length > 0 && change.context()[0] == JSON;
     }
 
-    /** Whether a change makes a voter of a learner. */
+    /** Returns true if the change promotes a learner. */
     static boolean promotes(MemberChange change) {
         return change.kind() == Kind.ADD_VOTER
                 && (isJson(change) ? EtcdJson.promotes(change.context()) : change.context().length == 0);
     }
 
     /**
-     * How many learners the cluster may have for a change to be possible: what the change says, else nothing under the
-     * former rules, and under etcd's what each member is told itself.
+     * Returns the learner limit for a change. If the change carries none, there is no limit under the legacy rules, and
+     * this member's configured limit applies under etcd's rules.
      */
     static long maxLearners(MemberChange change, Member member, long ownLimit) {
         return isJson(change) ? EtcdJson.learnerLimit(change.context(), ownLimit) : LearnerLimit.of(member);
     }
 
     /**
-     * The member that a change speaks of. It has a name once it has told it.
+     * Decodes the member of a change. It gets its name later, when it publishes its attributes.
      *
-     * @throws InvalidProtocolBufferException when the context cannot be read
+     * @throws InvalidProtocolBufferException if the context is malformed
      */
     public static Member member(MemberChange change) throws InvalidProtocolBufferException {
         if (!isJson(change)) {
@@ -79,9 +79,9 @@ public final class ChangeContext {
     }
 
     /**
-     * The context as etcd writes it, whatever it is here.
+     * Returns the context in etcd's format.
      *
-     * @throws InvalidProtocolBufferException when it cannot be read
+     * @throws InvalidProtocolBufferException if the context is malformed
      */
     public static byte[] forEtcd(MemberChange change) throws InvalidProtocolBufferException {
         if (change.kind() == Kind.REMOVE) {

@@ -8,24 +8,21 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.List;
 
-/** The ids of members and clusters as etcd derives them: the first eight bytes of a SHA-1. */
+/** Derives member and cluster IDs as etcd does: the first 8 bytes of a SHA-1. */
 public final class ClusterIds {
     private ClusterIds() {}
 
-    /** The id of a founding member: of its sorted peer URLs, joined, and the cluster's token. */
+    /** Returns the ID of a founding member, hashed from its sorted peer URLs and the cluster token. */
     public static long member(List<String> peerUrls, String clusterToken) {
         return first(sha1().digest((joined(peerUrls) + clusterToken).getBytes(UTF_8)));
     }
 
-    /**
-     * The id of a member added later: the time in seconds is hashed too, so that the same URLs can come back as another
-     * member.
-     */
+    /** Returns the ID of a member added later. The time is hashed too, so that reused URLs get a new ID. */
     public static long addedMember(List<String> peerUrls, String clusterToken, long unixSeconds) {
         return first(sha1().digest((joined(peerUrls) + clusterToken + unixSeconds).getBytes(UTF_8)));
     }
 
-    /** The id of a cluster: of its founding members' ids, sorted as unsigned numbers. */
+    /** Returns the cluster ID, hashed from the founding members' IDs in unsigned order. */
     public static long cluster(Collection<Long> memberIds) {
         MessageDigest digest = sha1();
         memberIds.stream()

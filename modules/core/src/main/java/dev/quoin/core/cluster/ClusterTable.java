@@ -19,10 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is stored of the cluster: the members as the API shows them, the consensus configuration, and the cluster's
- * version.
- */
+/** The stored cluster state: the members in API form, the consensus configuration and the cluster version. */
 public final class ClusterTable {
     private static final byte[] CONFIGURATION = "configuration".getBytes(US_ASCII);
     private static final byte[] VERSION = "cluster_version".getBytes(US_ASCII);
@@ -32,7 +29,7 @@ public final class ClusterTable {
 
     private ClusterTable() {}
 
-    /** All members, by their ids as unsigned numbers. */
+    /** Returns all members in unsigned ID order. */
     public static List<Member> members(ReadView view) {
         List<Member> members = new ArrayList<>();
         try (Cursor rows = view.cursor(Tables.MEMBER, null, null)) {
@@ -62,7 +59,7 @@ public final class ClusterTable {
         txn.put(Tables.MEMBER, Keys.ofLong(member.getID()), member.toByteArray());
     }
 
-    /** Removes a member; that it was one is remembered. */
+    /** Removes a member and records its ID as removed. */
     public static void remove(WriteTxn txn, long id) {
         byte[] key = Keys.ofLong(id);
         ByteBuffer before = txn.get(Tables.META, REMOVED);
@@ -76,13 +73,13 @@ public final class ClusterTable {
         txn.put(Tables.META, REMOVED, all.put(key).array());
     }
 
-    /** The life of a member's data directory, or 0 where the member has not told it. */
+    /** Returns a member's data directory ID, or 0 if the member has not published one. */
     public static long life(ReadView view, long id) {
         ByteBuffer found = view.get(Tables.META, lifeOf(id));
         return found == null ? 0 : found.duplicate().getLong();
     }
 
-    /** Writes the life of a member's data directory. */
+    /** Writes a member's data directory ID. */
     public static void life(WriteTxn txn, long id, long life) {
         txn.put(Tables.META, lifeOf(id), Keys.ofLong(life));
     }
@@ -91,7 +88,7 @@ public final class ClusterTable {
         return (LIFE + HexFormat.of().toHexDigits(id)).getBytes(US_ASCII);
     }
 
-    /** Those that were members once, in the order in which they were removed. Their ids are never given again. */
+    /** Returns the IDs of removed members in order of removal. These IDs are never reused. */
     public static List<Long> removed(ReadView view) {
         ByteBuffer found = view.get(Tables.META, REMOVED);
         List<Long> ids = new ArrayList<>();

@@ -3,26 +3,26 @@ package dev.quoin.core.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The version of etcd's API that all members understand, such as {@code 3.7.0}. Only its first two numbers count. It is
- * decided as in etcd, by the member that leads.
+ * The etcd API version that all members support, such as {@code 3.7.0}. Only the major and minor numbers matter. As in
+ * etcd, the leader decides it.
  */
 public final class ClusterVersion {
-    /** What a new cluster has while some of its members do not answer yet. */
+    /** The version of a new cluster until all members have reported theirs. */
     private static final String LOWEST = "3.0.0";
 
     private ClusterVersion() {}
 
-    /** The cluster's version where all members serve an API such as {@code 3.7.1}. */
+    /** Returns the cluster version for an API version such as {@code 3.7.1}. */
     public static String of(String apiVersion) {
         return part(apiVersion, 0) + "." + part(apiVersion, 1) + ".0";
     }
 
     /**
-     * What the cluster's version is to become; null where it stays.
+     * Returns the next cluster version, or null if it does not change.
      *
-     * @param agreed what it is, null for a new cluster
-     * @param lowest the lowest version that a member has, null where not all are known
-     * @param target to which the cluster is being downgraded, or null
+     * @param agreed the current version, or null for a new cluster
+     * @param lowest the lowest member version, or null if not all are known
+     * @param target the downgrade target, or null
      */
     public static @Nullable String next(@Nullable String agreed, @Nullable String lowest, @Nullable String target) {
         if (agreed == null) {
@@ -42,7 +42,7 @@ public final class ClusterVersion {
         return part(version, 0) == part(other, 0) && part(version, 1) == part(other, 1) + 1;
     }
 
-    /** Compares two versions by their first two numbers. */
+    /** Returns true if {@code version} is above {@code other}, comparing major and minor numbers only. */
     public static boolean isAbove(String version, String other) {
         int major = Integer.compare(part(version, 0), part(other, 0));
         return major > 0 || major == 0 && part(version, 1) > part(other, 1);

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What etcd stores as JSON: members and the consensus configuration. Ids are unsigned numbers of 64 bits. */
+/** etcd's JSON encoding of members and the consensus configuration. IDs are unsigned 64-bit numbers. */
 public final class EtcdJson {
     private static final String CHANGE = "change of a member";
     private static final String PROMOTES = "isPromote";
@@ -26,15 +26,15 @@ public final class EtcdJson {
 
     private EtcdJson() {}
 
-    /** A member. */
+    /** Encodes a member. */
     public static byte[] member(Member member) {
         return bytes(json(member));
     }
 
     /**
-     * What goes with a change of a member.
+     * Encodes the context of a membership change.
      *
-     * @param promotes whether a learner becomes a voter
+     * @param promotes whether the change promotes a learner
      */
     public static byte[] memberChange(Member member, boolean promotes) {
         JsonObject json = json(member);
@@ -43,9 +43,9 @@ public final class EtcdJson {
     }
 
     /**
-     * What goes with the addition of a learner.
+     * Encodes the context of a learner addition.
      *
-     * @param limit how many learners the cluster may have, as says who proposes another one
+     * @param limit the proposer's limit on the number of learners
      */
     static byte[] learnerAddition(Member learner, long limit) {
         JsonObject json = json(learner);
@@ -55,9 +55,9 @@ public final class EtcdJson {
     }
 
     /**
-     * The limit that goes with the addition of a learner.
+     * Decodes the learner limit from the context of a learner addition.
      *
-     * @param absent what counts where none was said
+     * @param absent the result if the context has no limit
      */
     static long learnerLimit(byte[] json, long absent) {
         return reading(CHANGE, json, root -> {
@@ -66,12 +66,12 @@ public final class EtcdJson {
         });
     }
 
-    /** The part of a member that consensus needs. */
+    /** Encodes the peer URLs and learner flag of a member. */
     public static String raftAttributes(Member member) {
         return part(json(member), "peerURLs", "isLearner");
     }
 
-    /** The part of a member that its clients need. */
+    /** Encodes the name and client URLs of a member. */
     public static String attributes(Member member) {
         return part(json(member), "name", "clientURLs");
     }
@@ -86,7 +86,7 @@ public final class EtcdJson {
         return part.toString();
     }
 
-    /** Whether what goes with a change of a member makes a voter of a learner. */
+    /** Returns true if the context of a membership change marks a promotion. */
     public static boolean promotes(byte[] json) {
         return reading(CHANGE, json, root -> flag(root.get(PROMOTES)));
     }
@@ -119,10 +119,10 @@ public final class EtcdJson {
     }
 
     /**
-     * Reads a member.
+     * Decodes a member.
      *
-     * @param id which it must say it has
-     * @throws IllegalArgumentException when it does not, or is none
+     * @param id the expected member ID
+     * @throws IllegalArgumentException if the JSON is malformed or has another ID
      */
     public static Member member(long id, byte[] json) {
         return reading("member", json, root -> {
@@ -146,9 +146,9 @@ public final class EtcdJson {
     }
 
     /**
-     * Reads etcd's page {@code /members}.
+     * Decodes the response of etcd's {@code /members} endpoint.
      *
-     * @throws IllegalArgumentException when it is none
+     * @throws IllegalArgumentException if it is malformed
      */
     public static List<Member> members(byte[] page) {
         String list = "{\"members\":" + new String(page, UTF_8) + "}";
@@ -160,7 +160,7 @@ public final class EtcdJson {
                         .toList());
     }
 
-    /** The consensus configuration. */
+    /** Encodes the consensus configuration. */
     public static byte[] configuration(Membership membership) {
         JsonObject json = new JsonObject();
         json.add("voters", ids(membership.voters()));
@@ -191,9 +191,9 @@ public final class EtcdJson {
     }
 
     /**
-     * Whether the cluster is being downgraded.
+     * Encodes the downgrade status.
      *
-     * @param target to which version, empty where it is not
+     * @param target the target version, or empty if there is no downgrade
      */
     public static byte[] downgrade(String target) {
         JsonObject json = new JsonObject();
@@ -202,7 +202,7 @@ public final class EtcdJson {
         return bytes(json);
     }
 
-    /** Reads to which version the cluster is being downgraded; empty where it is not. */
+    /** Decodes the downgrade target. Returns an empty string if there is no downgrade. */
     public static String downgradeTarget(byte[] json) {
         return reading("downgrade", json, root -> flag(root.get("enabled")) ? text(root.get("target-version")) : "");
     }

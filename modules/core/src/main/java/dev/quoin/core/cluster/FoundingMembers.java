@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The members a cluster begins with, with the ids that follow from their URLs and the cluster's token. All members
- * compute the same from the same configuration.
+ * The initial members of a cluster, with IDs derived from their URLs and the cluster token. All members compute the
+ * same IDs from the same configuration.
  */
 public final class FoundingMembers {
     private final List<Member> members = new ArrayList<>();
     private final long clusterId;
 
     /**
-     * Computes the ids.
+     * Computes the IDs.
      *
      * @param peerUrlsByName the initial cluster
-     * @param clusterToken what tells clusters with the same URLs apart
+     * @param clusterToken distinguishes clusters that have the same URLs
      */
     public FoundingMembers(Map<String, ? extends Collection<String>> peerUrlsByName, String clusterToken) {
         peerUrlsByName.forEach((name, urls) -> {
@@ -35,12 +35,12 @@ public final class FoundingMembers {
         clusterId = ClusterIds.cluster(members.stream().map(Member::getID).toList());
     }
 
-    /** The members, by their ids as unsigned numbers. */
+    /** Returns the members in unsigned ID order. */
     public List<Member> members() {
         return members;
     }
 
-    /** The identity of the member of this name; there must be one. */
+    /** Returns the identity of the named member, which must exist. */
     public MemberIdentity identity(String name) {
         return members.stream()
                 .filter(member -> member.getName().equals(name))
@@ -49,7 +49,7 @@ public final class FoundingMembers {
                 .orElseThrow(() -> new IllegalArgumentException("no initial member is named " + name));
     }
 
-    /** Whether a member founded this very cluster. */
+    /** Returns true if the identity is that of a founding member of this cluster. */
     public boolean include(MemberIdentity identity) {
         return identity.clusterId() == clusterId
                 && members.stream().anyMatch(member -> member.getID() == identity.memberId());
@@ -65,7 +65,7 @@ public final class FoundingMembers {
                 .toList();
     }
 
-    /** The change by which a member that nobody else needs to agree to is added as a voter. */
+    /** Creates the change that adds a voter, for cases that need no agreement from other members. */
     public static MemberChange addition(long id, List<String> peerUrls) {
         Member member = Member.newBuilder().setID(id).addAllPeerURLs(peerUrls).build();
         return new MemberChange(MemberChange.Kind.ADD_VOTER, id, member.toByteArray());

@@ -3,10 +3,10 @@ package dev.quoin.core.cluster;
 import java.util.List;
 
 /**
- * What a node that has no data of its own yet learns of a cluster from one of its members.
+ * The description of a cluster that a node without data fetches from one of its members.
  *
- * @param id the cluster's id
- * @param members its members
+ * @param id the cluster ID
+ * @param members the members
  */
 public record KnownCluster(long id, List<KnownMember> members) {
     /** Copies the list. */

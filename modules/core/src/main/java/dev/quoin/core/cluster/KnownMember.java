@@ -4,11 +4,11 @@ import dev.quoin.protocol.rpc.Member;
 import java.util.List;
 
 /**
- * What a node that has no data of its own yet learns of a member from others.
+ * The description of a member that a node without data fetches from its peers.
  *
- * @param id its id
- * @param peerUrls where other members reach it
- * @param hasStarted whether it has ever made itself known
+ * @param id the member ID
+ * @param peerUrls the member's peer URLs
+ * @param hasStarted whether the member has ever published its attributes
  */
 public record KnownMember(long id, List<String> peerUrls, boolean hasStarted) {
     /** Copies the URLs. */
@@ -16,7 +16,7 @@ public record KnownMember(long id, List<String> peerUrls, boolean hasStarted) {
         peerUrls = List.copyOf(peerUrls);
     }
 
-    /** As a member of the cluster tells it. */
+    /** Converts a member reported by a peer. */
     public static KnownMember of(Member member) {
         return new KnownMember(member.getID(), member.getPeerURLsList(), member.getClientURLsCount() > 0);
     }

@@ -5,29 +5,29 @@ import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.protocol.rpc.Member;
 
 /**
- * How many learners the cluster may have, as said by the member that proposes another one. It travels with the
- * proposal, in a field that etcd's {@code Member} does not have, so that all members decide alike although each could
- * be configured otherwise.
+ * The maximum number of learners, as configured on the member that proposes a learner. It is sent with the proposal, in
+ * a field that etcd's {@code Member} does not have, so that all members reach the same decision even if their
+ * configurations differ.
  */
 public final class LearnerLimit {
     private LearnerLimit() {}
 
-    /** A learner to be proposed, with the limit of whoever proposes it. */
+    /** Returns the learner with the proposer's limit attached. */
     public static Member with(Member learner, int limit) {
         return PrivateFields.varint(learner.toBuilder(), limit).build();
     }
 
-    /** Whether a limit was said. */
+    /** Returns true if the learner carries a limit. */
     static boolean isIn(Member learner) {
         return PrivateFields.isIn(learner);
     }
 
-    /** The limit; none where none was said. */
+    /** Returns the limit, or {@link Long#MAX_VALUE} if the learner carries none. */
     static long of(Member learner) {
         return PrivateFields.varint(learner, Long.MAX_VALUE);
     }
 
-    /** The member as it is kept. */
+    /** Returns the member without the limit, as it is stored. */
     static Member without(Member learner) {
         return learner.toBuilder()
                 .setUnknownFields(UnknownFieldSet.getDefaultInstance())

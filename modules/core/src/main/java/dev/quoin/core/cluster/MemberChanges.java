@@ -12,27 +12,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries membership changes out in the tables, or vetoes them. What goes with a change is a {@link ChangeContext}.
- * What is checked, and in which order, is as in etcd.
+ * Applies membership changes to the tables, or vetoes them. Each change carries a {@link ChangeContext}. The checks and
+ * their order match etcd's.
  */
 public final class MemberChanges {
     private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
-    /** What etcd allows unless told otherwise. */
+    /** etcd's default learner limit. */
     private static final int MAX_LEARNERS = 1;
 
     private final int maxLearners;
 
-    /** With the limit of learners that a member has unless told otherwise. */
+    /** Creates an instance with the default learner limit. */
     public MemberChanges() {
         this(MAX_LEARNERS);
     }
 
-    /** @param maxLearners counts for the changes of an etcd, which say no limit */
+    /**
+     * Creates an instance with a configured learner limit.
+     *
+     * @param maxLearners the limit for changes proposed by etcd members, which carry none
+     */
     public MemberChanges(int maxLearners) {
         this.maxLearners = maxLearners;
     }
 
-    /** Returns a veto, or null. Used by the apply thread. */
+    /** Applies a change and returns null, or returns the veto. Used by the apply thread. */
     public @Nullable MemberVeto apply(StoreTxn txn, MemberChange change) {
         MemberVeto veto = veto(txn.backend(), change, maxLearners);
         if (veto != null) {
@@ -51,7 +55,7 @@ public final class MemberChanges {
         return null;
     }
 
-    /** Why a change that says how many learners there may be is impossible in a state, or null. */
+    /** Returns the veto for a change that carries its own learner limit, or null if the change is valid. */
     public static @Nullable MemberVeto veto(ReadView state, MemberChange change) {
         return veto(state, change, MAX_LEARNERS);
     }
@@ -73,7 +77,7 @@ public final class MemberChanges {
         };
     }
 
-    /** A promotion names nothing; where its learner is gone, it must not become a member without URLs. */
+    /** Checks a promotion. It carries no URLs, so if the learner is gone, it must not create a member. */
     private static @Nullable MemberVeto promotionVeto(@Nullable Member present) {
         if (present == null) {
             return MemberVeto.ID_NOT_FOUND;
@@ -127,7 +131,7 @@ public final class MemberChanges {
                         .build());
     }
 
-    /** There, or the change would have been vetoed. */
+    /** Returns the member of a change. It exists, or the change would have been vetoed. */
     private static Member present(StoreTxn txn, MemberChange change) {
         return Objects.requireNonNull(ClusterTable.member(txn.backend(), change.memberId()));
     }

@@ -6,12 +6,12 @@ import dev.quoin.api.host.Clock;
 import dev.quoin.core.store.Store;
 
 /**
- * The surroundings of those parts of a member that act of their own accord.
+ * The dependencies shared by a member's background tasks.
  *
- * @param id of the member
- * @param agent runs their work, in turn, and must not be held up
- * @param store what the member has applied
- * @param consensus tells who leads, and takes proposals
+ * @param id the member ID
+ * @param agent runs the tasks one at a time; must not be blocked
+ * @param store the applied state
+ * @param consensus reports the leader and accepts proposals
  */
 public record MemberContext(long id, Agent agent, Clock clock, Store store, ConsensusNode consensus) {
     /** Returns true while this member leads, as far as it knows. */

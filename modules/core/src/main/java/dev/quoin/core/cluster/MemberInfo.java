@@ -4,14 +4,13 @@ import dev.quoin.api.peer.MemberIdentity;
 import java.util.List;
 
 /**
- * The facts that a member tells about itself.
+ * The attributes that a member publishes.
  *
- * @param identity its id and that of its cluster
- * @param name its human-readable name
- * @param clientUrls where clients reach it
- * @param apiVersion the etcd version whose API it serves, {@code 3.7.1}
- * @param life the number of its data directory, by which another directory under the same id is told from it; 0 for one
- *     that has none
+ * @param identity the member ID and cluster ID
+ * @param name the human-readable name
+ * @param clientUrls the advertised client URLs
+ * @param apiVersion the etcd version whose API the member serves, such as {@code 3.7.1}
+ * @param life the data directory ID, which distinguishes directories with the same member ID; 0 if there is none
  */
 public record MemberInfo(MemberIdentity identity, String name, List<String> clientUrls, String apiVersion, long life) {
     /** Copies the URLs. */

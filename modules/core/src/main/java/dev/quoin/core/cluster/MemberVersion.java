@@ -10,49 +10,51 @@ import dev.quoin.api.storage.ReadView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member says of its versions, in the form of etcd's page {@code /version}, with one object more. An etcd skips
- * that object, and has none.
+ * The versions that a member reports, in the format of etcd's {@code /version} endpoint. Quoin adds one JSON object,
+ * which etcd ignores and never sends.
  *
- * @param server the version of the API that it serves, {@code 3.7.1}
- * @param cluster the version of the cluster as it knows it, {@code 3.7.0}
- * @param rules the highest {@link StateRules} that it understands
- * @param etcd whether it is an etcd
+ * @param server the API version that the member serves, such as {@code 3.7.1}
+ * @param cluster the cluster version known to the member, such as {@code 3.7.0}
+ * @param rules the highest {@link StateRules} that the member supports
+ * @param etcd whether the member runs etcd
  */
 public record MemberVersion(String server, String cluster, int rules, boolean etcd) {
-    /** What members say as long as the cluster has no version. */
+    /** The cluster version reported before one is agreed. */
     public static final String NOT_DECIDED = "not_decided";
 
     private static final String KNOWN_ETCDS = "3\\.[567]\\..*";
     private static final String OWN = "quoin";
     private static final String RULES = "rules";
 
-    /** What this version says with a state. */
+    /** Returns this member's versions for the given state. */
     public static MemberVersion own(ReadView state, String apiVersion) {
         String agreed = ClusterTable.version(state);
         return new MemberVersion(apiVersion, agreed == null ? NOT_DECIDED : agreed, StateRules.NEWEST, false);
     }
 
-    /** A Quoin that does not know the question yet. All of these serve the same API. */
+    /**
+     * Returns the versions of an early Quoin member that lacks the version RPC. All such members serve the same API.
+     */
     public static MemberVersion early(String apiVersion) {
         return new MemberVersion(apiVersion, NOT_DECIDED, 0, false);
     }
 
-    /** Whether it can go on where the state machine takes up the newest rules. */
+    /** Returns true if the member keeps working after the state machine adopts the newest rules. */
     public boolean understandsNewestRules() {
         return etcd || rules >= StateRules.NEWEST;
     }
 
     /**
-     * Whether it is an etcd that goes by a lower version of the cluster than was agreed, as one does that got its
-     * database from a Quoin.
+     * Returns true for an etcd member whose cluster version is below the agreed one, as it is after a snapshot from
+     * Quoin.
      */
     public boolean isBehind(@Nullable String agreed) {
         return etcd && agreed != null && !cluster.equals(NOT_DECIDED) && ClusterVersion.isAbove(agreed, cluster);
     }
 
     /**
-     * Why nobody who serves an API may join the cluster of this member, or null. A later etcd may write into the log
-     * what is not known here, and be ended by what this version writes there.
+     * Returns the reason why a member with the given API version must not join this member's cluster, or null. A newer
+     * etcd could write log entries that Quoin does not understand, and could exit on entries that Quoin writes.
      */
     public @Nullable String misfit(String apiVersion) {
         if (etcd && !server.matches(KNOWN_ETCDS)) {
@@ -65,7 +67,7 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
         return null;
     }
 
-    /** As it is sent. */
+    /** Encodes the versions as JSON. */
     public String json() {
         JsonObject json = new JsonObject();
         json.addProperty("etcdserver", server);
@@ -79,7 +81,7 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
         return json.toString();
     }
 
-    /** Reads what a member has sent; null for what is no such page. */
+    /** Decodes a member's response. Returns null if it is malformed. */
     public static @Nullable MemberVersion read(byte[] json) {
         try {
             JsonObject said = JsonParser.parseString(new String(json, UTF_8)).getAsJsonObject();

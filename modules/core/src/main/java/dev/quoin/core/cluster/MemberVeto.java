@@ -4,21 +4,21 @@ import dev.quoin.protocol.error.EtcdError;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Why a membership change is not carried out: etcd's reasons, as the log tells them, and what clients are told. */
+/** The reasons for rejecting a membership change, each with etcd's log message and the error for the client. */
 public enum MemberVeto {
-    /** Whoever was removed never comes back under the same id, since others may hold what it once voted. */
+    /** The ID was removed. It cannot be reused, because other members may still hold its votes. */
     ID_REMOVED("membership: ID removed", EtcdError.MEMBER_NOT_FOUND),
-    /** One with this id is a member. */
+    /** A member with this ID exists. */
     ID_EXISTS("membership: ID exists", EtcdError.MEMBER_EXIST),
-    /** None with this id is a member. */
+    /** No member has this ID. */
     ID_NOT_FOUND("membership: ID not found", EtcdError.MEMBER_NOT_FOUND),
     /** Another member has one of the peer URLs. */
     PEER_URL_EXISTS("membership: peerURL exists", EtcdError.PEER_URL_EXIST),
     /** A new member names no peer URL. */
     NO_PEER_URLS("membership: no peerURL", EtcdError.MEMBER_BAD_URLS),
-    /** It votes already. */
+    /** The member is already a voter. */
     NOT_LEARNER("membership: can only promote a learner member", EtcdError.MEMBER_NOT_LEARNER),
-    /** There are as many learners as whoever proposes another one allows. */
+    /** The proposer's learner limit has been reached. */
     TOO_MANY_LEARNERS("membership: too many learner members in cluster", EtcdError.TOO_MANY_LEARNERS);
 
     private final String text;
@@ -29,7 +29,7 @@ public enum MemberVeto {
         this.error = error;
     }
 
-    /** What a client is told of a refusal with this text. */
+    /** Returns the client error for the veto with this text. */
     public static EtcdError error(@Nullable String text) {
         return Arrays.stream(values())
                 .filter(veto -> veto.text.equals(text))
@@ -38,12 +38,12 @@ public enum MemberVeto {
                 .orElse(EtcdError.UNHEALTHY);
     }
 
-    /** One line for the log. */
+    /** Returns the log message. */
     public String text() {
         return text;
     }
 
-    /** What a client is told. */
+    /** Returns the error for the client. */
     public EtcdError error() {
         return error;
     }

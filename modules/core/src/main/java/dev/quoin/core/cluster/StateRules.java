@@ -15,20 +15,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * By which rules the state machine carries entries out, where they have differed. All members must change them at the
- * same entry. So the rules stand in the state, and an entry raises them once all members are known to understand the
- * new ones. The entry is one that sets the cluster's version, with a field that etcd's message does not have: an etcd
- * skips it, and keeps to its own rules anyway.
+ * The version of the rules by which the state machine applies entries. All members must switch rules at the same entry.
+ * The version is therefore stored in the state, and an entry raises it after all members are known to support the new
+ * rules. That entry sets the cluster version and has a field that etcd's message lacks; etcd ignores the field and
+ * keeps its own rules.
  *
- * <p>Under {@link #ETCDS}, changes of members are written as etcd writes them ({@link ChangeContext}), a simple token
- * names the entry before the login, and members compare the hash that a compaction finds.
+ * <p>Under {@link #ETCDS}, membership changes use etcd's format ({@link ChangeContext}), a simple token contains the
+ * index of the entry before the login, and members compare the hash computed at a compaction.
  *
- * <p>Written by the apply thread, read by any.
+ * <p>Written by the apply thread; read by any thread.
  */
 public final class StateRules {
     /** The rules of etcd. */
     public static final int ETCDS = 1;
-    /** The highest that this version understands. */
+    /** The highest rules version that this release supports. */
     public static final int NEWEST = ETCDS;
 
     private static final Logger LOG = LoggerFactory.getLogger(StateRules.class);
@@ -36,22 +36,22 @@ public final class StateRules {
 
     private volatile int now;
 
-    /** Those of a state. */
+    /** Loads the rules version from a state. */
     public StateRules(ReadView state) {
         now = of(state);
     }
 
-    /** Another state has taken the place of the former one. */
+    /** Reloads the rules version after the state has been replaced. */
     public void reload(ReadView state) {
         now = of(state);
     }
 
-    /** Whether the state is under etcd's rules. */
+    /** Returns true if the state is under etcd's rules. */
     public boolean areEtcds() {
         return now >= ETCDS;
     }
 
-    /** Whether no later rules are known here. */
+    /** Returns true if the state is under the newest rules that this release supports. */
     public boolean areNewest() {
         return now >= NEWEST;
     }
@@ -67,7 +67,7 @@ public final class StateRules {
         return rules;
     }
 
-    /** Puts a state that comes from an etcd under etcd's rules, durably. */
+    /** Durably puts a state that comes from etcd under etcd's rules. */
     public static void takeOver(StorageBackend state) {
         try (WriteTxn txn = state.begin()) {
             write(txn, ETCDS);
@@ -81,12 +81,12 @@ public final class StateRules {
         Store.keepFromEarlierVersions(txn);
     }
 
-    /** The request by which the cluster takes up the newest rules. */
+    /** Returns the request marked to switch the cluster to the newest rules. */
     public static ClusterVersionSetRequest raising(ClusterVersionSetRequest request) {
         return PrivateFields.varint(request.toBuilder(), NEWEST).build();
     }
 
-    /** Such a request is carried out; rules never go back. */
+    /** Applies a request from {@link #raising}. The rules version never decreases. */
     public void apply(WriteTxn txn, ClusterVersionSetRequest request) {
         long said = PrivateFields.varint(request, 0);
         if (said > now) {

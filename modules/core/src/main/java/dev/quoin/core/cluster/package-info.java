@@ -1,4 +1,4 @@
-/** The cluster as its state machine knows it: ids, members, versions. */
+/** The cluster's replicated metadata: IDs, members and versions. */
 @NullMarked
 package dev.quoin.core.cluster;
 

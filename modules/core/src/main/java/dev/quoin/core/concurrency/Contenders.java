@@ -18,25 +18,25 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 
 /**
- * The clients that wait for their turn. A contender's turn comes when no older key is left below its name. One whose
- * client has gone gives its key back within a second.
+ * The clients that wait for a lock or for leadership. A contender wins when no older key remains under its prefix. If
+ * its client disconnects, its key is deleted within 1 second.
  */
 public final class Contenders {
     private static final int MOST = 10_000;
     private static final long LOOK_NANOS = 500_000_000L;
-    /** Of a lease that the server grants because the client named none; as in etcd, in seconds. */
+    /** The TTL of the lease that the server grants if the client names none, as in etcd. */
     private static final long OWN_LEASE_SECONDS = 60;
 
     private final LocalApi api;
     private final Agent agent;
     private final Set<Contender> waiting = ConcurrentHashMap.newKeySet();
-    /** Whether a look at the clients is due; there is at most one. */
+    /** True while a check for disconnected clients is scheduled. At most one is scheduled at a time. */
     private final AtomicBoolean looking = new AtomicBoolean();
 
     /**
-     * Watches over contenders.
+     * Creates an empty set of contenders.
      *
-     * @param agent looks for clients that have gone
+     * @param agent runs the checks for disconnected clients
      */
     public Contenders(LocalApi api, Agent agent) {
         this.api = api;
@@ -47,7 +47,7 @@ public final class Contenders {
         return api;
     }
 
-    /** Hands over the lease that a client names, or a new one when it names none. */
+    /** Passes on the client's lease, or grants a new one if the client names none. */
     void lease(Call client, long named, LongConsumer then) {
         if (named != 0) {
             then.accept(named);
@@ -62,10 +62,10 @@ public final class Contenders {
     }
 
     /**
-     * Waits until no key is left below a prefix that was created at a revision or before.
+     * Waits until no key under the prefix has a create revision of {@code maxCreated} or lower.
      *
-     * @param turn runs then
-     * @param giveUp runs in its place when the client has gone
+     * @param turn runs when the wait ends
+     * @param giveUp runs instead if the client disconnects or too many clients are waiting
      */
     void await(Call client, ByteString prefix, long maxCreated, Runnable turn, Runnable giveUp) {
         Contender contender = new Contender(client, prefix, maxCreated, turn, giveUp);
@@ -97,7 +97,7 @@ public final class Contenders {
         }
     }
 
-    /** Everything but {@code client} belongs to the client's loop. */
+    /** One waiting client. All fields except {@code client} are confined to the client's event loop. */
     private final class Contender {
         private final Call client;
         private final ByteString prefix;

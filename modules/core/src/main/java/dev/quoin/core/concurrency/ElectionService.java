@@ -31,7 +31,7 @@ public final class ElectionService {
     private final Contenders contenders;
     private final LocalApi api;
 
-    /** Serves elections by way of these contenders. */
+    /** Creates the service. */
     public ElectionService(Contenders contenders) {
         this.contenders = contenders;
         this.api = contenders.api();

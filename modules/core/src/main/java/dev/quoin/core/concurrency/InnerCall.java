@@ -9,17 +9,17 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of this member to its own API on behalf of a client's call. It presents what the client presents, so that it
- * may do what the client may do, and runs on the same loop. It goes on when the client has gone, because what the
- * client began must be undone.
+ * A call that this member makes to its own API on behalf of a client. It presents the client's credentials, so it has
+ * the same permissions, and it runs on the client's event loop. It continues after the client disconnects, because the
+ * client's work must be undone.
  */
 final class InnerCall implements Call {
-    /** Takes what the API answers, on the loop of the client's call. */
+    /** Receives the responses on the client's event loop. */
     interface Answer {
-        /** A message has come. */
+        /** Called for each response message. */
         void message(ByteBuffer message);
 
-        /** The call has ended. */
+        /** Called when the call ends. */
         void ended(StatusCode code, String text);
     }
 
@@ -93,7 +93,7 @@ final class InnerCall implements Call {
 
     @Override
     public void request(int messages) {
-        // The one message of this call is handed over by whoever opened it.
+        // The code that opened the call delivers its only message.
     }
 
     @Override

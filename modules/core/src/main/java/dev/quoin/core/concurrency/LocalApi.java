@@ -16,25 +16,24 @@ import dev.quoin.protocol.rpc.WatchResponse;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/**
- * This member's own API, asked on behalf of clients. All methods are called, and answer, on the loop of the client's
- * call.
- */
+/** Calls this member's own API on behalf of clients. All methods and callbacks run on the client's event loop. */
 public final class LocalApi {
     private final ApiHandler api;
 
-    /** Asks the methods of this API. */
+    /** Creates a local client of the given API. */
     public LocalApi(ApiHandler api) {
         this.api = api;
     }
 
-    /** Asks a method with one answer. The client's call fails with this one's text; as in etcd, without its code. */
+    /**
+     * Calls a unary method. On failure, the client's call fails with the same message and, as in etcd, code UNKNOWN.
+     */
     <R extends MessageLite> void ask(
             Call client, EtcdMethods method, MessageLite request, Parser<R> parser, Consumer<R> then) {
         ask(client, method, request, parser, then, (code, text) -> client.fail(StatusCode.UNKNOWN, text));
     }
 
-    /** Asks a method with one answer, and hands over the error. */
+    /** Calls a unary method and passes any error to {@code failed}. */
     <R extends MessageLite> void ask(
             Call client, EtcdMethods method, MessageLite request, Parser<R> parser, Consumer<R> then, Failure failed) {
         ApiMethod.Unary asked = (ApiMethod.Unary) served(method);
@@ -57,8 +56,8 @@ public final class LocalApi {
     /**
      * Watches keys.
      *
-     * @param responses gets every response, the last with {@code canceled}
-     * @return ends the watch
+     * @param responses receives every response; the last has {@code canceled} set
+     * @return an action that cancels the watch
      */
     Runnable watch(Call client, WatchCreateRequest request, Consumer<WatchResponse> responses) {
         ApiMethod.Streaming method = (ApiMethod.Streaming) served(EtcdMethods.WATCH);
@@ -100,7 +99,7 @@ public final class LocalApi {
         }
     }
 
-    /** Takes the error of a call. */
+    /** Receives the error of a call. */
     interface Failure {
         void failed(StatusCode code, String text);
     }

@@ -18,12 +18,12 @@ import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.TxnResponse;
 import java.nio.ByteBuffer;
 
-/** The Lock service. A lock is held as long as its key is there: until it is unlocked, or its lease ends. */
+/** The Lock service. A lock is held while its key exists: until it is unlocked or its lease expires. */
 public final class LockService {
     private final Contenders contenders;
     private final LocalApi api;
 
-    /** Serves locks by way of these contenders. */
+    /** Creates the service. */
     public LockService(Contenders contenders) {
         this.contenders = contenders;
         this.api = contenders.api();
@@ -61,7 +61,7 @@ public final class LockService {
         });
     }
 
-    /** The lease may have ended while the client waited. */
+    /** Checks that the key still exists, because the lease may have expired during the wait. */
     private void confirm(Call call, ByteString key) {
         api.ask(call, EtcdMethods.KV_RANGE, Requests.get(key), RangeResponse.parser(), own -> {
             if (own.getKvsCount() == 0) {

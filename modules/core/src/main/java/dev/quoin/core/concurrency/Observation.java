@@ -18,12 +18,9 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import java.nio.ByteBuffer;
 
-/**
- * One client that follows an election: it gets the leader now, every value that the leader proclaims, and every later
- * leader.
- */
+/** An Observe stream. The client receives the current leader, every proclaimed value and every later leader. */
 final class Observation implements CallListener {
-    /** A client that reads slower than its election changes is cut off instead of being remembered for. */
+    /** The maximum number of unread responses. A slower client's stream is closed rather than buffered. */
     private static final int MOST_UNREAD = 1_000;
 
     private final LocalApi api;
@@ -152,7 +149,7 @@ final class Observation implements CallListener {
         stop();
     }
 
-    /** Takes an event; true when the watch has ended with it. */
+    /** Handles an event. Returns true if the event ends the watch. */
     private interface Taker {
         boolean take(ResponseHeader header, Event event);
     }

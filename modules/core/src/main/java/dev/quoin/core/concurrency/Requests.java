@@ -13,7 +13,7 @@ final class Requests {
 
     private Requests() {}
 
-    /** The keys of all contenders for a name lie below this. */
+    /** Returns the key prefix of all contenders for a name. */
     static ByteString prefix(ByteString name) {
         return name.concat(ByteString.copyFromUtf8("/"));
     }
@@ -40,7 +40,7 @@ final class Requests {
         return byAge(prefix, RangeRequest.SortOrder.ASCEND).build();
     }
 
-    /** The youngest key below a prefix that was created at a revision at the latest. */
+    /** Returns a request for the newest key under a prefix whose create revision is at most {@code maxCreated}. */
     static RangeRequest youngest(ByteString prefix, long maxCreated) {
         return byAge(prefix, RangeRequest.SortOrder.DESCEND)
                 .setMaxCreateRevision(maxCreated)
@@ -64,7 +64,7 @@ final class Requests {
         return DeleteRangeRequest.newBuilder().setKey(key).build();
     }
 
-    /** The key was created at a revision; 0 for a key that is not there. */
+    /** Returns a comparison of the key's create revision, which is 0 for a missing key. */
     static Compare createdAt(ByteString key, long revision) {
         return Compare.newBuilder()
                 .setKey(key)

@@ -21,21 +21,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where this member leads, it compares the members' hashes from time to time, and raises the alarm CORRUPT for those
- * that differ. A hash reads the whole store, so a comparison is not begun before twenty times as long has passed as the
- * last hash took.
+ * Periodically compares the members' hashes while this member is the leader, and raises a CORRUPT alarm for members
+ * that differ. Hashing reads the whole store, so the pause between comparisons is at least 20 times the duration of the
+ * last hash.
  */
 public final class CorruptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
     private static final long SECOND = 1_000_000_000L;
     private static final long TICK = SECOND / 2;
-    /** The longest time between two looks while no comparison runs. */
+    /** The maximum tick interval while no comparison is running. */
     private static final long MOST_REST = 5 * SECOND;
-    /** So many looks at least come between two comparisons. */
+    /** The minimum number of ticks per comparison period. */
     private static final long LOOKS = 10;
 
     private static final long REST = 20;
-    /** A member that has not got so far by then is left out. */
+    /** The timeout of a comparison. Members that have no hash by then are skipped. */
     private static final long PATIENCE = 600 * SECOND;
 
     private final Store store;
@@ -55,7 +55,7 @@ public final class CorruptionCheck {
     private long lastAtPresent;
     private long restUntil;
 
-    /** Looks and asks on the shared agent, and never computes there. */
+    /** Creates a check that polls and sends requests on the shared agent. Hashes are never computed there. */
     public CorruptionCheck(
             MemberContext context,
             PeerTransport peers,
@@ -84,7 +84,7 @@ public final class CorruptionCheck {
         return period.isZero() ? Long.MAX_VALUE : period.toNanos();
     }
 
-    /** Begins to look. */
+    /** Starts the periodic check. */
     public void start() {
         agent.offer(() -> {
             lastAtCompaction = now();
@@ -121,15 +121,16 @@ public final class CorruptionCheck {
     }
 
     /**
-     * The last compaction, as it was found when it began. Where that is not known, because this member has started
-     * since, or where not all members would know it, as it is behind the compaction: then no etcd takes part.
+     * Returns the hash point of the last compaction, as captured when it began. Falls back to the state after the
+     * compaction if this member has restarted since, or if not all members capture that point. etcd members do not take
+     * part in the fallback.
      */
     private HashPoint compaction() {
         HashPoint found = rules.areEtcds() ? hashes.lastCompaction() : null;
         return found == null ? new HashPoint(store.compacted(), store.compacted()) : found;
     }
 
-    /** From one view, as a compaction may come between two looks at the store. */
+    /** Returns the current hash point. Uses one view, because a compaction could run between two reads of the store. */
     private HashPoint present() {
         try (StoreView view = store.openView()) {
             return new HashPoint(view.revision(), view.compacted());
@@ -192,7 +193,7 @@ public final class CorruptionCheck {
                                 ? "members have different hashes and no majority agrees; raising the alarm CORRUPT"
                                 : "a member's hash differs from that of the majority; raising the alarm CORRUPT");
         alarms.raise(AlarmType.CORRUPT, member, () -> {
-            // Where it failed, the next comparison raises it.
+            // If the proposal fails, the next comparison raises the alarm again.
         });
     }
 

@@ -3,25 +3,25 @@ package dev.quoin.core.corruption;
 import java.nio.ByteBuffer;
 
 /**
- * What a member says when it is asked for a hash.
+ * A member's response to a hash request.
  *
- * @param state whether it has one
- * @param hash the hash, where it has
+ * @param state whether the hash is available
+ * @param hash the hash, if available
  */
 record HashAnswer(State state, int hash) {
     static final HashAnswer PENDING = new HashAnswer(State.PENDING, 0);
     static final HashAnswer GONE = new HashAnswer(State.GONE, 0);
     static final HashAnswer SILENT = new HashAnswer(State.SILENT, 0);
 
-    /** The ordinals are what members send. */
+    /** The availability of a hash. The ordinals are part of the wire format. */
     enum State {
-        /** Here it is. */
+        /** The hash is available. */
         KNOWN,
-        /** It is being computed, or this member has not come so far yet. */
+        /** The hash is being computed, or the member has not reached the revision yet. */
         PENDING,
-        /** This member has compacted further. */
+        /** The member has compacted past the requested point. */
         GONE,
-        /** It does not answer; never sent. */
+        /** The member did not respond. Never sent. */
         SILENT
     }
 
@@ -32,7 +32,7 @@ record HashAnswer(State state, int hash) {
                 .array();
     }
 
-    /** What does not look like an answer is none. */
+    /** Decodes a response. A malformed response counts as {@code SILENT}. */
     static HashAnswer decode(byte[] bytes) {
         if (bytes.length != 1 + Integer.BYTES || bytes[0] < 0 || bytes[0] >= State.SILENT.ordinal()) {
             return SILENT;

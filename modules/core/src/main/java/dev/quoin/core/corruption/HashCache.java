@@ -8,9 +8,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hashes that clients were told of single revisions, and those that compactions found. A compaction at such a
- * revision changes what a hash of it would be from then on, so the former one goes on being told, with the compacted
- * revision that it was computed at. Safe for use by any thread.
+ * Caches the hashes returned to clients and those computed at compactions. Compacting at a revision changes the hash of
+ * that revision, so the earlier hash is still returned, with the compacted revision at which it was computed.
+ * Thread-safe.
  */
 public final class HashCache {
     private static final int KEPT = 10;
@@ -18,11 +18,11 @@ public final class HashCache {
     private final Map<Long, KeyHash.Result> told = new LinkedHashMap<>();
 
     /**
-     * The hash at a revision.
+     * Returns the hash at a revision.
      *
-     * @param asked the revision, 0 for the present
-     * @param stop is asked again and again, and ends the work with {@link KeyHash.Interrupted}
-     * @throws dev.quoin.core.answer.RequestException when it is compacted or in the future
+     * @param asked the revision, or 0 for the current one
+     * @param stop polled during the computation; true aborts it with {@link KeyHash.Interrupted}
+     * @throws dev.quoin.core.answer.RequestException if the revision is compacted or in the future
      */
     public KeyHash.Result of(StoreView view, long asked, BooleanSupplier stop) {
         KeyHash.Result former = asked > 0 && asked == view.compacted() ? find(asked) : null;
@@ -38,7 +38,7 @@ public final class HashCache {
         return told.get(revision);
     }
 
-    /** From now on this is told of its revision once that is compacted. */
+    /** Caches a hash, to be returned after a compaction at its revision. */
     public synchronized void keep(KeyHash.Result result) {
         told.remove(result.revision());
         told.put(result.revision(), result);
@@ -47,7 +47,7 @@ public final class HashCache {
         }
     }
 
-    /** Another state has taken the place of the one whose hashes these are. */
+    /** Clears the cache after the state has been replaced. */
     public synchronized void storeReplaced() {
         told.clear();
     }

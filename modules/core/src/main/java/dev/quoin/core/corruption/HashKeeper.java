@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes hashes of this member's keys for comparison with others, one at a time on a thread of its own, since that
- * reads the whole store; whoever asks comes back for the result. The last few are kept. Safe for use by any thread.
+ * Computes hashes of this member's keys for comparison with its peers. Hashing reads the whole store, so hashes are
+ * computed one at a time on a dedicated thread, and callers poll for the result. The last 10 are cached. Thread-safe.
  */
 public final class HashKeeper implements AutoCloseable {
     static final String QUESTION = "compact-hash";
@@ -31,7 +31,7 @@ public final class HashKeeper implements AutoCloseable {
     private @Nullable HashPoint lastCompaction;
 
     private long lastNanos;
-    /** Counts the states that were here. */
+    /** Incremented whenever the state is replaced. */
     private volatile int generation;
 
     private volatile boolean closed;
@@ -44,7 +44,7 @@ public final class HashKeeper implements AutoCloseable {
     /**
      * Starts the thread.
      *
-     * @param compactions gets the hash of each compaction that is kept
+     * @param compactions receives the hash computed for each compaction
      */
     public HashKeeper(Host host, Store store, Consumer<KeyHash.Result> compactions) {
         this.host = host;
@@ -53,7 +53,7 @@ public final class HashKeeper implements AutoCloseable {
         this.agent = host.startAgent("hash", INBOX, () -> {});
     }
 
-    /** Answers other members from now on. */
+    /** Registers the handler for hash requests from peers. */
     public void answer(PeerHub peers) {
         peers.answer(
                 QUESTION,
@@ -61,10 +61,11 @@ public final class HashKeeper implements AutoCloseable {
     }
 
     /**
-     * The history up to a revision is about to be given up. Its hash as it is before, from the last compaction on, is
-     * what members compare, as etcds do. It is computed later, from a view that does not change; where another one is
-     * being computed just now, this compaction is left out. By the apply thread, in whose batch nothing was changed up
-     * to that revision.
+     * Called before history is compacted up to a revision. As in etcd, members compare the hash of the range from the
+     * previous compaction to this revision, taken before the compaction. It is computed asynchronously from an
+     * immutable view. If another hash is being computed, this compaction is skipped.
+     *
+     * <p>Called by the apply thread, whose open batch must contain no change at or below the revision.
      */
     public synchronized void compacting(long revision) {
         if (computing != null || closed) {
@@ -85,7 +86,7 @@ public final class HashKeeper implements AutoCloseable {
         return lastCompaction;
     }
 
-    /** What is known of a hash; where nothing is, it is computed from now on, unless another one is. */
+    /** Returns the status of a hash. Starts computing a missing hash, unless another computation is running. */
     synchronized HashAnswer ask(HashPoint point) {
         HashAnswer there = known.get(point);
         if (there != null) {
@@ -105,12 +106,12 @@ public final class HashKeeper implements AutoCloseable {
         return HashAnswer.PENDING;
     }
 
-    /** How long the last one took. */
+    /** Returns the duration of the last computation. */
     synchronized long lastNanos() {
         return lastNanos;
     }
 
-    /** The state was replaced by another; what is being computed of the former one ends, before that is taken away. */
+    /** Called when the state is replaced. Aborts any computation on the old state before that state is discarded. */
     // The monitor is held.
     @SuppressWarnings("NonAtomicVolatileUpdate")
     public synchronized void storeReplaced() {
@@ -127,7 +128,7 @@ public final class HashKeeper implements AutoCloseable {
                 hash = KeyHash.of(view, point.revision(), () -> closed || generation != state);
             }
         } catch (KeyHash.Interrupted e) {
-            // Nobody waits for it any more.
+            // The result is no longer needed.
         } finally {
             end(point, state, hash, host.clock().nanoTime() - begun, compaction);
         }

@@ -3,11 +3,10 @@ package dev.quoin.core.corruption;
 import java.nio.ByteBuffer;
 
 /**
- * What members compare their hashes of.
+ * The point in history at which members compare hashes.
  *
- * @param revision up to which keys and history count
- * @param compacted the compacted revision at which that is seen, since hashes before and after a compaction differ; -1
- *     for none
+ * @param revision the last revision included
+ * @param compacted the compacted revision, or -1 if there is none; a compaction changes the hash
  */
 record HashPoint(long revision, long compacted) {
     byte[] encode() {
@@ -17,7 +16,11 @@ record HashPoint(long revision, long compacted) {
                 .array();
     }
 
-    /** @throws IllegalArgumentException for bytes that are none, or a point that no store can have */
+    /**
+     * Decodes a point.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed or the revision is below the compacted revision
+     */
     static HashPoint decode(byte[] bytes) {
         if (bytes.length != 2 * Long.BYTES) {
             throw new IllegalArgumentException("a hash point of " + bytes.length + " bytes");

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One comparison: asks all members for their hash at one point, again and again until they have it or will not have it.
- * Safe for use by any thread.
+ * One comparison. Polls each peer for its hash at one point until the peer returns it, has compacted past the point, or
+ * has failed repeatedly. Thread-safe.
  */
 final class HashRound {
     private static final int MAX_FAILURES = 5;
@@ -26,7 +26,11 @@ final class HashRound {
     private final Map<Long, Integer> failures = new HashMap<>();
     private final Set<Long> asking = new HashSet<>();
 
-    /** @param others where the other members are reached */
+    /**
+     * Creates a round.
+     *
+     * @param others the peer URLs by member ID
+     */
     HashRound(HashPoint point, long begunNanos, Map<Long, List<URI>> others) {
         this.point = point;
         this.begunNanos = begunNanos;
@@ -41,7 +45,7 @@ final class HashRound {
         return begunNanos;
     }
 
-    /** Asks those who have not given their last answer and are not being asked just now. */
+    /** Sends a request to each peer that has neither a final response nor a request in flight. */
     void ask(PeerTransport peers) {
         others.forEach((id, urls) -> {
             URI url = begin(id, urls);
@@ -81,22 +85,22 @@ final class HashRound {
         }
     }
 
-    /** Whether nothing more will come. */
+    /** Returns true if every peer has a final response. */
     synchronized boolean isOver() {
         return answers.size() == others.size();
     }
 
-    /** Who is asked. */
+    /** Returns the IDs of the peers. */
     Set<Long> members() {
         return others.keySet();
     }
 
-    /** The last answers of those who gave one. */
+    /** Returns the final responses received so far. */
     synchronized Map<Long, HashAnswer> answers() {
         return Map.copyOf(answers);
     }
 
-    /** What has come of it, given this member's own hash. */
+    /** Returns the verdict, given this member's own hash. */
     synchronized HashVerdict verdict(long ownId, int ownHash) {
         Map<Long, Integer> hashes = new HashMap<>();
         hashes.put(ownId, ownHash);

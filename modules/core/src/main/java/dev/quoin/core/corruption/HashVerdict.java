@@ -6,18 +6,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What hashes say of members. As in etcd, whoever differs from a majority of all members is corrupt; where no majority
- * agrees, nobody can tell who is, and the whole cluster is, for which member 0 stands.
+ * The result of comparing hashes. As in etcd, a member that differs from a majority of all members is corrupt. If no
+ * majority agrees, the whole cluster is reported, as member 0.
  *
  * @param complete whether all members were compared
  * @param corrupt the members that differ
  */
 record HashVerdict(boolean complete, List<Long> corrupt) {
     /**
-     * Judges.
+     * Compares the hashes.
      *
-     * @param hashes of those members whose hash is known
-     * @param members how many there are
+     * @param hashes the known hashes by member ID
+     * @param members the total number of members
      */
     static HashVerdict of(Map<Long, Integer> hashes, int members) {
         Map<Integer, List<Long>> byHash = new TreeMap<>(hashes.entrySet().stream()

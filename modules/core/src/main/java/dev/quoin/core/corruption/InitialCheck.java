@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the hash of a member's data with those of the others before it takes part again. As in etcd, only a hash
- * that differs at the same revision and the same compacted revision speaks against it; who does not answer in time, is
- * behind, or has compacted further, is left out.
+ * Compares a member's hash with its peers' before it rejoins the cluster. As in etcd, the check fails only if a hash
+ * differs at the same revision and the same compacted revision. Peers that time out, lag or have compacted further are
+ * skipped.
  */
 public final class InitialCheck {
     private static final Logger LOG = LoggerFactory.getLogger(InitialCheck.class);
@@ -33,10 +33,10 @@ public final class InitialCheck {
     private long knownAt;
 
     /**
-     * For a member that does not run yet.
+     * Creates the check for a member that has not started yet.
      *
-     * @param timeoutNanos how long the others' answers are waited for, beside the time that a hash takes
-     * @param done gets null when nothing speaks against the data, else one line that says what does; on an agent
+     * @param timeoutNanos how long to wait for responses, in addition to the hashing time
+     * @param done receives null if the check passes, or else a one-line reason; called on an agent
      */
     public InitialCheck(
             Host host,
@@ -57,7 +57,7 @@ public final class InitialCheck {
         this.agent = host.startAgent("initial-check", INBOX, () -> {});
     }
 
-    /** Begins; ends by itself. */
+    /** Starts the check. Its agent stops when the check ends. */
     public void begin() {
         LOG.atInfo().addKeyValue("local-member-id", ownName).log("starting initial corruption check");
         agent.offer(this::look);

@@ -1,4 +1,4 @@
-/** Finds members whose data differs from that of the others. */
+/** Detects members whose data differs from their peers'. */
 @NullMarked
 package dev.quoin.core.corruption;
 

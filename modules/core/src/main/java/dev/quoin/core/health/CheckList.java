@@ -17,7 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The checks behind one of etcd's pages {@code /livez} and {@code /readyz}: all of them at its root, each alone below.
+ * The checks of etcd's {@code /livez} or {@code /readyz} endpoint. The root path runs all of them, and each has its own
+ * subpath.
  */
 final class CheckList {
     private static final Logger LOG = LoggerFactory.getLogger(CheckList.class);
@@ -33,7 +34,11 @@ final class CheckList {
         }
     }
 
-    /** @param type the name of the root page, without its slash */
+    /**
+     * Creates an empty list.
+     *
+     * @param type the name of the root path, without the slash
+     */
     CheckList(String type, Meters meters) {
         this.type = type;
         this.meters = meters;
@@ -61,7 +66,7 @@ final class CheckList {
                 new Label("status", status));
     }
 
-    /** Adds the pages. */
+    /** Registers the endpoints. */
     void register(Map<String, PageHandler> pages) {
         pages.put("/" + type, (request, answer) -> serve(request, chosen(request), answer));
         checks.forEach((name, check) ->
@@ -91,7 +96,7 @@ final class CheckList {
         }
     }
 
-    /** One request: its checks one after the other, on the loop. */
+    /** Runs the checks of one request sequentially on its event loop. */
     private static final class Round {
         private final PageRequest request;
         private final List<Named> asked;

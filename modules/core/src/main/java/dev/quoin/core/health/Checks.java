@@ -13,16 +13,16 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The single questions that health pages ask. Safe for use by any thread. */
+/** The individual checks of the health endpoints. Thread-safe. */
 final class Checks {
     private final Store store;
     private final ConsensusNode consensus;
     private final LinearizableReads reads;
 
-    /** A question; the answer is null where all is well, else one line that says what is not. */
+    /** A health check. Its result is null on success, or else a one-line reason. */
     @FunctionalInterface
     interface Check {
-        /** Asks on an event loop; answers once, on the same loop. */
+        /** Runs the check on an event loop and reports the result once, on the same loop. */
         void ask(Executor loop, Consumer<@Nullable String> answer);
     }
 
@@ -42,12 +42,12 @@ final class Checks {
         return consensus.status().leaderId() != 0;
     }
 
-    /** Whether this member's own state can be read. */
+    /** Checks that the local state can be read. */
     void serializableRead(Executor loop, Consumer<@Nullable String> answer) {
         answer.accept(readNow());
     }
 
-    /** Whether the cluster agrees on what is newest. */
+    /** Checks that a linearizable read succeeds. */
     void linearizableRead(Executor loop, Consumer<@Nullable String> answer) {
         String trouble = consensus.trouble();
         if (!trouble.isEmpty()) {

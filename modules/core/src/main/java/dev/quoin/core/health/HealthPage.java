@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * etcd's page {@code /health}: no alarm stands, somebody leads, and a read succeeds; the body names what is wrong
- * first.
+ * etcd's {@code /health} endpoint. Checks that no alarm is active, a leader is known and a read succeeds. The body
+ * reports the first failure.
  */
 final class HealthPage implements PageHandler {
     private static final Logger LOG = LoggerFactory.getLogger(HealthPage.class);
@@ -27,7 +27,7 @@ final class HealthPage implements PageHandler {
 
     HealthPage(Checks checks, Meters meters) {
         this.checks = checks;
-        // Counters in etcd; their names lack the ending that counters have.
+        // These are counters in etcd, but their names lack the _total suffix that counters require.
         this.successes = meters.gauge("etcd_server_health_success", "The total number of successful health checks");
         this.failures = meters.gauge("etcd_server_health_failures", "The total number of failed health checks");
     }

@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** etcd's pages {@code /health}, {@code /livez}, {@code /readyz} with their single checks, and {@code /version}. */
+/** etcd's endpoints {@code /health}, {@code /livez} and {@code /readyz} with their checks, and {@code /version}. */
 public final class HealthPages implements Pages {
     private final Map<String, PageHandler> pages = new HashMap<>();
     private final Store store;
     private final String apiVersion;
     private final Checks checks;
 
-    /** Pages about a member. */
+    /** Creates the endpoints of a member. */
     public HealthPages(
             Store store, ConsensusNode consensus, LinearizableReads reads, String apiVersion, Meters meters) {
         this.store = store;
@@ -47,12 +47,12 @@ public final class HealthPages implements Pages {
         return pages.get(path);
     }
 
-    /** The page of the port of members with all of them. */
+    /** Returns the handler of the peer port's {@code /members} endpoint. */
     public PageHandler members(long clusterId) {
         return new MembersPage(store, clusterId);
     }
 
-    /** The pages of the port of members: the versions, the members, and whether there is a downgrade. */
+    /** Returns the peer port's endpoints for the versions, the member list and the downgrade status. */
     public Pages forPeers(PageHandler members) {
         return path -> switch (path) {
             case "/version" -> (request, answer) -> answer.accept(peerVersion(request));
@@ -62,7 +62,7 @@ public final class HealthPages implements Pages {
         };
     }
 
-    /** As clients see it, with what members tell each other beside. */
+    /** Serves {@code /version} for peers: the client response plus Quoin's own fields. */
     private Page peerVersion(PageRequest request) {
         if (!request.method().equals("GET")) {
             return Page.onlyAllowed("GET");
@@ -76,7 +76,9 @@ public final class HealthPages implements Pages {
         }
     }
 
-    /** As in etcd, who would join is told nothing stale. */
+    /**
+     * Serves the downgrade status. As in etcd, the read is linearizable, so a joining member never sees a stale value.
+     */
     private void downgrade(PageRequest request, Consumer<Page> answer) {
         if (!request.method().equals("GET")) {
             answer.accept(Page.onlyAllowed("GET"));

@@ -1,6 +1,6 @@
 package dev.quoin.core.health;
 
-/** Text within a JSON string, escaped as etcd does. */
+/** Escapes text for a JSON string as etcd does. */
 final class Json {
     private static final String AS_NUMBER = "<>&\u2028\u2029";
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** etcd's page {@code /members} of the peer port: the members as this one knows them. */
+/** etcd's {@code /members} endpoint on the peer port. Returns this member's local view of the members. */
 final class MembersPage implements PageHandler {
     private final Store store;
     private final long clusterId;

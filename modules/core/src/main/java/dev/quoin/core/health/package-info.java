@@ -1,4 +1,4 @@
-/** Pages that tell people and probes whether this member is well. */
+/** HTTP endpoints that report this member's health to operators and probes. */
 @NullMarked
 package dev.quoin.core.health;
 

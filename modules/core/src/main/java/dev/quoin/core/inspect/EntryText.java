@@ -20,8 +20,7 @@ public final class EntryText {
     private EntryText() {}
 
     /**
-     * The number that etcd gives the kind of an entry: 0 a command, 1 a change of one member, 2 any other change of
-     * members.
+     * Returns etcd's entry type: 0 for a command, 1 for a single membership change, 2 for any other membership change.
      */
     public static int type(LoggedEntry entry) {
         return switch (entry.kind()) {
@@ -30,7 +29,7 @@ public final class EntryText {
         };
     }
 
-    /** The text; empty for an empty entry. Says so where a command is not what it should be. */
+    /** Formats an entry. An empty entry yields an empty string, and a malformed command is reported as undecodable. */
     public static String of(LoggedEntry entry) {
         return switch (entry.kind()) {
             case COMMAND -> command(entry.data());
@@ -47,7 +46,7 @@ public final class EntryText {
         }
     }
 
-    /** Neither hashes of passwords nor what tokens are made of. */
+    /** Removes password hashes and the random part of tokens. */
     static InternalRaftRequest withoutSecrets(InternalRaftRequest request) {
         InternalRaftRequest.Builder shown = request.toBuilder();
         if (request.hasAuthUserAdd()) {

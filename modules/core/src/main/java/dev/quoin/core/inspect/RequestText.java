@@ -8,13 +8,13 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 
-/** Shows a request for the node's logging: on one line, without values or secrets, cut where it is long. */
+/** Formats a request for log messages: on one line, without values or secrets, and truncated if it is long. */
 public final class RequestText {
     private static final int MAX_LENGTH = 1024;
 
     private RequestText() {}
 
-    /** The text of an entry of the log. */
+    /** Formats the command of a log entry. */
     public static String ofCommand(byte[] command) {
         try {
             InternalRaftRequest.Builder shown =
@@ -31,7 +31,7 @@ public final class RequestText {
         }
     }
 
-    /** The text of a range. */
+    /** Formats a key range. */
     public static String ofRange(byte[] key, byte[] end) {
         return cut("key:\"" + TextFormat.escapeBytes(key) + "\" range_end:\"" + TextFormat.escapeBytes(end) + "\"");
     }

@@ -1,4 +1,4 @@
-/** What is stored, shown to people. */
+/** Formats stored data as human-readable text. */
 @NullMarked
 package dev.quoin.core.inspect;
 

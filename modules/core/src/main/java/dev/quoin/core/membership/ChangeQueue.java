@@ -16,8 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has membership changes made, one after the other: what comes while another one is under way waits for a while. Safe
- * for use by any thread.
+ * Submits membership changes. A change that arrives while another is pending is retried until its timeout. Thread-safe.
  */
 public final class ChangeQueue {
     private static final long RETRY = 50_000_000L;
@@ -28,10 +27,10 @@ public final class ChangeQueue {
     private final long timeoutNanos;
 
     /**
-     * Makes changes through an engine.
+     * Creates a queue.
      *
-     * @param context whose agent runs what has to wait
-     * @param timeoutNanos how long a change may take
+     * @param context provides the engine, and the agent that runs the retries
+     * @param timeoutNanos the timeout of a change
      */
     public ChangeQueue(MemberContext context, long timeoutNanos) {
         this.consensus = context.consensus();
@@ -41,9 +40,9 @@ public final class ChangeQueue {
     }
 
     /**
-     * Makes a change.
+     * Submits a change.
      *
-     * @param done gets null once this member has applied the change, else the error; on any thread
+     * @param done receives null after this member has applied the change, or else the error; called on any thread
      */
     public void make(MemberChange change, Consumer<@Nullable EtcdError> done) {
         Attempt attempt = new Attempt(change, done, clock.nanoTime() + timeoutNanos);

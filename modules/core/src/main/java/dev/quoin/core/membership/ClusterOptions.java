@@ -3,13 +3,13 @@ package dev.quoin.core.membership;
 import java.time.Duration;
 
 /**
- * How the member behaves in its cluster.
+ * Options for cluster membership.
  *
- * @param maxLearners how many learners the cluster may have
- * @param strictReconfig whether membership changes that endanger the quorum are refused
+ * @param maxLearners the maximum number of learners
+ * @param strictReconfig whether membership changes that endanger the quorum are rejected
  * @param electionTimeout how long members wait for a leader before they campaign
  */
 public record ClusterOptions(int maxLearners, boolean strictReconfig, Duration electionTimeout) {
-    /** etcd's. */
+    /** etcd's defaults. */
     public static final ClusterOptions DEFAULT = new ClusterOptions(1, true, Duration.ofSeconds(1));
 }

@@ -14,9 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Hands leadership over, when asked to and when this member is about to stop. Safe for use by any thread; never blocks.
- */
+/** Transfers leadership, on request and before this member stops. Thread-safe; never blocks. */
 public final class LeaderMoves {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderMoves.class);
 
@@ -30,7 +28,11 @@ public final class LeaderMoves {
         this.ownId = ownId;
     }
 
-    /** @param done gets null once the other leads, else the error */
+    /**
+     * Transfers leadership to a voter.
+     *
+     * @param done receives null after the target has become leader, or else the error
+     */
     public void move(long to, Consumer<@Nullable EtcdError> done) {
         ConsensusStatus status = consensus.status();
         if (!status.leader()) {
@@ -58,7 +60,7 @@ public final class LeaderMoves {
             @Override
             public void failed(ClusterException cause) {
                 LOG.atWarn().addKeyValue("error", cause.getMessage()).log("leadership transfer failed");
-                // That it is a voter was seen before; so it has not caught up in time, or cannot be reached.
+                // The target is known to be a voter, so it did not catch up in time or is unreachable.
                 done.accept(
                         cause.reason() == Reason.BAD_TRANSFEREE
                                 ? EtcdError.TIMEOUT
@@ -68,8 +70,8 @@ public final class LeaderMoves {
     }
 
     /**
-     * Hands over to whoever is closest to taking over; runs the task when that is done, or when there is nothing to be
-     * done.
+     * Transfers leadership to the most up-to-date reachable voter. Runs the task afterwards, or immediately if no
+     * transfer is needed or possible.
      */
     public void leave(Runnable done) {
         ConsensusStatus status = consensus.status();
@@ -81,7 +83,7 @@ public final class LeaderMoves {
                 .filter(id -> id != ownId && peers.activeNanos(id) >= 0)
                 .max(Comparator.comparingLong((Long id) -> status.matchIndex().getOrDefault(id, 0L))
                         .thenComparingLong(peers::activeNanos)
-                        // A set's own order differs from process to process.
+                        // Break ties by ID, because a set's iteration order differs between processes.
                         .thenComparingLong(Long::longValue))
                 .ifPresentOrElse(id -> move(id, ignored -> done.run()), done);
     }

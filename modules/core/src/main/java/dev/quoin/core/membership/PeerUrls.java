@@ -7,14 +7,14 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 
-/** Peer URLs in requests. */
+/** Validates the peer URLs in requests. */
 public final class PeerUrls {
     private PeerUrls() {}
 
     /**
-     * Checks URLs and sorts them, as etcd keeps them.
+     * Validates URLs and sorts them as etcd does.
      *
-     * @throws RequestException where there are none, or one is not what a member can be reached at
+     * @throws RequestException if the list is empty or a URL is not a valid peer URL
      */
     public static List<String> checked(List<String> urls) {
         if (urls.isEmpty() || !urls.stream().allMatch(url -> isGood(url.strip()))) {

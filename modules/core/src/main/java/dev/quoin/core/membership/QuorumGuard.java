@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses membership changes after which the cluster could not go on, by what this member knows of the others: who has
- * started, and whom it has been reaching for a while. The rules and their order are etcd's.
+ * Rejects membership changes that would endanger the quorum, based on which members have started and which have been
+ * connected to this member for 5 seconds. The rules and their order match etcd's.
  */
 public final class QuorumGuard {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumGuard.class);
@@ -23,21 +23,29 @@ public final class QuorumGuard {
     private final long ownId;
     private final boolean strict;
 
-    /** @param strict whether anything but a learner's readiness is checked */
+    /**
+     * Creates a guard.
+     *
+     * @param strict if false, only a learner's readiness is checked
+     */
     public QuorumGuard(PeerTransport peers, long ownId, boolean strict) {
         this.peers = peers;
         this.ownId = ownId;
         this.strict = strict;
     }
 
-    /** @throws RequestException when a member may not be added now */
+    /**
+     * Checks an addition.
+     *
+     * @throws RequestException if a member cannot be added safely now
+     */
     public void mayAdd(List<Member> members, boolean learner) {
         if (!strict) {
             return;
         }
         List<Member> voters = voters(members);
         long started = started(voters);
-        // One member of one is where a cluster is restored from; it may always get a second.
+        // A cluster is restored from a single member, which may always add a second.
         boolean restoring = started == 1 && voters.size() == 1;
         if (!learner && !restoring && started < quorum(voters.size() + 1)) {
             throw refused("member add", EtcdError.MEMBER_NOT_ENOUGH_STARTED);
@@ -47,7 +55,11 @@ public final class QuorumGuard {
         }
     }
 
-    /** @throws RequestException when a member may not be removed now */
+    /**
+     * Checks a removal.
+     *
+     * @throws RequestException if the member cannot be removed safely now
+     */
     public void mayRemove(List<Member> members, long id) {
         boolean learner = members.stream().anyMatch(member -> member.getID() == id && member.getIsLearner());
         if (!strict || learner) {
@@ -59,7 +71,7 @@ public final class QuorumGuard {
         if (started(rest) < quorum(rest.size())) {
             throw refused("member remove", EtcdError.MEMBER_NOT_ENOUGH_STARTED);
         }
-        // One that is down takes no part in the quorum, so nothing is lost with it.
+        // A member that is down does not contribute to the quorum, so removing it is safe.
         boolean down = id != ownId && peers.activeNanos(id) < 0;
         if (!down && healthy(voters) - 1 < 1 + (voters.size() - 1) / 2) {
             throw refused("member remove", EtcdError.UNHEALTHY);
@@ -67,12 +79,12 @@ public final class QuorumGuard {
     }
 
     /**
-     * To be asked on the leader.
+     * Checks a promotion. Must be called on the leader.
      *
-     * @throws RequestException when a learner may not become a voter now
+     * @throws RequestException if the learner cannot be promoted now
      */
     public void mayPromote(List<Member> members, ConsensusStatus status, long id) {
-        // Not every engine knows how far the others are.
+        // Not every engine tracks the progress of followers.
         boolean untold = status.matchIndex().isEmpty() && members.stream().anyMatch(member -> member.getID() == id);
         if (id != ownId && !untold) {
             requireReady(status, id);
@@ -102,7 +114,7 @@ public final class QuorumGuard {
         return members.stream().filter(member -> !member.getIsLearner()).toList();
     }
 
-    /** A member that has started has made its name known. */
+    /** Counts the started members. A member publishes its name when it starts. */
     private static long started(List<Member> members) {
         return members.stream().filter(member -> !member.getName().isEmpty()).count();
     }

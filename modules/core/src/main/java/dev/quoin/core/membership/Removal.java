@@ -2,7 +2,7 @@ package dev.quoin.core.membership;
 
 import org.jspecify.annotations.Nullable;
 
-/** Whether this member was removed from the cluster, and who wants to know. Safe for use by any thread. */
+/** Tracks whether this member was removed from the cluster, and notifies a listener. Thread-safe. */
 public final class Removal {
     private boolean removed;
     private @Nullable Runnable task;
@@ -19,7 +19,7 @@ public final class Removal {
         }
     }
 
-    /** Runs a task once this member was removed, now if it was before. */
+    /** Runs a task when this member is removed, or immediately if it already was. */
     public void onRemoved(Runnable wanted) {
         boolean now;
         synchronized (this) {

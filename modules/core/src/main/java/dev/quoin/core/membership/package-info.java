@@ -1,4 +1,4 @@
-/** Changes of members and of the leader, as this member makes them. */
+/** Membership changes and leadership transfers that this member initiates. */
 @NullMarked
 package dev.quoin.core.membership;
 

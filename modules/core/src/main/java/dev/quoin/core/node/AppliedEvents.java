@@ -13,7 +13,7 @@ import dev.quoin.core.store.StoreView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the parts of a member what its state machine has done. */
+/** Forwards the state machine's events to the other components of the member. */
 final class AppliedEvents implements ApplyListener {
     private final StorageParts storage;
     private final PendingRequests pending;
@@ -40,12 +40,12 @@ final class AppliedEvents implements ApplyListener {
         this.ownId = ownId;
     }
 
-    /** The proposer exists only once the engine does, and the engine wants a state machine first. */
+    /** Sets the proposer. It is created late because it needs the engine, which needs the state machine. */
     void proposer(Proposer made) {
         proposer = made;
     }
 
-    /** How many times another leader than before was seen. */
+    /** Returns the number of leader changes seen. */
     long leaderChanges() {
         return leaderChanges;
     }
@@ -58,7 +58,7 @@ final class AppliedEvents implements ApplyListener {
 
     @Override
     public void committed(List<RevisionEvents> revisions) {
-        // Before the watches: who has seen the keys of a lease go must not renew it any more.
+        // Update leases before watches: a client that has seen a lease's keys deleted must not be able to renew it.
         storage.lessor.committed();
         if (!revisions.isEmpty()) {
             storage.watches.published(revisions);
@@ -108,7 +108,7 @@ final class AppliedEvents implements ApplyListener {
         tellDirectory();
     }
 
-    /** The peers follow the members of the state. */
+    /** Updates the transport's peers from the stored members, and detects this member's own removal. */
     void tellDirectory() {
         try (StoreView view = storage.store.openView()) {
             directory.update(ClusterTable.members(view.backend()));

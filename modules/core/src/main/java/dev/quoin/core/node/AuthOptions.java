@@ -7,9 +7,9 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How users are known: which tokens they get, and how their passwords are hashed. */
+/** Options for authentication: the token type and password hashing. */
 public final class AuthOptions {
-    /** As without any flag: simple tokens, and the usual cost of bcrypt. */
+    /** The defaults: simple tokens and the default bcrypt cost. */
     public static final AuthOptions DEFAULT = new AuthOptions(TokenOptions.SIMPLE, PasswordOptions.DEFAULT);
 
     private static final Logger LOG = LoggerFactory.getLogger(AuthOptions.class);
@@ -23,13 +23,13 @@ public final class AuthOptions {
     }
 
     /**
-     * As flags say. A cost that bcrypt does not know is replaced by the usual one, as etcd does.
+     * Creates the options from flag values. As in etcd, an invalid bcrypt cost is replaced by the default.
      *
-     * @param tokens the kind of tokens with its options, as {@code --auth-token} has them
-     * @param tokenTtl how long a simple token lives without being used; zero for the default
-     * @param cost of bcrypt
-     * @param threads how many passwords are hashed or checked at a time
-     * @throws dev.quoin.api.config.ConfigException with one line that says what is wrong
+     * @param tokens the value of {@code --auth-token}
+     * @param tokenTtl the idle time after which a simple token expires; zero for the default
+     * @param cost the bcrypt cost
+     * @param threads the number of passwords that can be hashed or checked concurrently
+     * @throws dev.quoin.api.config.ConfigException with a one-line message if a value is invalid
      */
     public static AuthOptions of(String tokens, Duration tokenTtl, long cost, int threads) {
         boolean known = cost >= PasswordOptions.MIN_COST && cost <= PasswordOptions.MAX_COST;
@@ -47,9 +47,9 @@ public final class AuthOptions {
     }
 
     /**
-     * Reads the keys that tokens are signed with, without using them.
+     * Checks that the token signing keys can be loaded.
      *
-     * @throws dev.quoin.api.config.ConfigException when they cannot be used
+     * @throws dev.quoin.api.config.ConfigException if they are unusable
      */
     public void check(Host host) {
         tokens.open(host, host.secrets(), false).close();

@@ -12,7 +12,7 @@ import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import java.time.Duration;
 
-/** What is known of users, and what recognises them. */
+/** The authentication and authorization components of a member. */
 final class AuthParts {
     final LiveRules rules;
     final Tokens tokens;
@@ -35,7 +35,7 @@ final class AuthParts {
                 options.tokens().open(host, host.secrets(), rules.now().enabled()));
         passwords = parts.add(new Passwords(host, host.secrets(), options.passwords()));
         authentication = new Authentication(rules, tokens);
-        // A token that names the entry before its login is known one entry later than it says.
+        // Under etcd's rules, a token holds the index of the entry before its login, so it is valid one entry later.
         arriving = parts.add(new ArrivingTokens(
                 authentication, () -> backend.appliedIndex() - (etcds.areEtcds() ? 1 : 0), host, timeout.toNanos()));
     }

@@ -5,16 +5,13 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The parts that have been opened so far, to be closed in the reverse order. A part that fails to close does not keep
- * the rest open.
- */
+/** Closes components in the reverse order of opening. If one fails to close, the rest are still closed. */
 public final class CloseStack implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CloseStack.class);
 
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
-    /** Adds a part that was opened just now. */
+    /** Adds a newly opened component and returns it. */
     public <T extends AutoCloseable> T add(T part) {
         parts.push(part);
         return part;

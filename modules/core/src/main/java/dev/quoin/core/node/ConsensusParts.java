@@ -38,13 +38,10 @@ import dev.quoin.core.version.VersionMonitor;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.function.Function;
 
-/**
- * The second step: the state machine, the engine that feeds it, the way into the log, and the parts that act on their
- * own.
- */
+/** The second stage of assembly: the state machine, the consensus engine, the proposer and the background tasks. */
 final class ConsensusParts {
     private static final int MAX_PENDING = 1 << 16;
-    /** Room for all questions to the leader that may be open, and for the parts that only look from time to time. */
+    /** Large enough for the maximum number of pending leader RPCs plus the periodic tasks. */
     private static final int HOUSEKEEPING_INBOX = 1 << 14;
 
     final PendingRequests pending;

@@ -9,7 +9,7 @@ import dev.quoin.core.upkeep.CompactionOptions;
 import dev.quoin.core.upkeep.StoreOptions;
 import dev.quoin.core.watch.WatchOptions;
 
-/** The options of all features; each record belongs to its feature and says what its fields mean. */
+/** The options of all features. Each feature defines and documents its own record. */
 public record FeatureOptions(
         RequestOptions requests,
         LeaseOptions leases,
@@ -20,7 +20,7 @@ public record FeatureOptions(
         CompactionOptions compaction,
         AuthOptions auth,
         MeteringOptions metering) {
-    /** What every feature does unless told otherwise. */
+    /** The defaults of all features. */
     public static final FeatureOptions DEFAULT = new FeatureOptions(
             RequestOptions.DEFAULT,
             LeaseOptions.DEFAULT,
@@ -32,7 +32,7 @@ public record FeatureOptions(
             AuthOptions.DEFAULT,
             MeteringOptions.DEFAULT);
 
-    /** With users known as without any flag. */
+    /** Creates options with the default auth and metering settings. */
     public FeatureOptions(
             RequestOptions requests,
             LeaseOptions leases,

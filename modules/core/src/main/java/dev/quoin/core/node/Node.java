@@ -20,9 +20,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member: puts the parts together over a storage backend and a consensus engine, and offers the API to transports.
- * Knows no plugin. The constructor opens the backend and the parts' threads, {@link #start} lets the member take part,
- * {@link #close} ends it in the reverse order, the backend last.
+ * A member. Assembles the components over a storage backend and a consensus engine, and exposes the API to transports.
+ * Depends on no plugin.
+ *
+ * <p>The constructor opens the backend and starts the components' threads. {@link #start} joins the cluster.
+ * {@link #close} closes the components in reverse order, the backend last.
  */
 public final class Node implements AutoCloseable {
     private final NodeConfig config;
@@ -33,7 +35,7 @@ public final class Node implements AutoCloseable {
     private final Services services;
 
     /**
-     * Puts a member together. When it fails, everything that it has opened is closed again.
+     * Assembles a member. On failure, closes everything that it has opened.
      *
      * @param engine opens the consensus engine on the member's state machine
      */
@@ -51,7 +53,7 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /** Loads what takes time before there is a node: the library that reads messages. */
+    /** Preloads the protobuf runtime, which is slow to load, before a node is created. */
     public static void prepare() {
         Member.getDefaultInstance();
     }
@@ -61,12 +63,12 @@ public final class Node implements AutoCloseable {
         return Tables.ALL;
     }
 
-    /** What transports serve. */
+    /** Returns the API for transports to serve. */
     public ApiHandler api() {
         return services.methods;
     }
 
-    /** Pages for people and probes. */
+    /** Returns the health and version endpoints. */
     public Pages pages() {
         return services.pages;
     }
@@ -76,17 +78,17 @@ public final class Node implements AutoCloseable {
         return log.consensus.status();
     }
 
-    /** This member. */
+    /** Returns this member's ID. */
     public long memberId() {
         return config.member().id();
     }
 
-    /** What is counted of calls. */
+    /** Returns the call metrics. */
     public ApiMeters calls() {
         return services.meters;
     }
 
-    /** What etcd answers over HTTP on the port of members. */
+    /** Returns the etcd-compatible HTTP endpoints of the peer port. */
     public Pages peerPages() {
         return services.peerPages;
     }
@@ -95,7 +97,7 @@ public final class Node implements AutoCloseable {
      * Checks this member's membership and, if configured, compares its data with that of its peers. The caller must
      * wait for the result before it calls {@link #start}.
      *
-     * @param done gets null when it may start, else one line that says why not; must not block
+     * @param done receives null if the member may start, or else a one-line reason; must not block
      */
     public void check(Consumer<@Nullable String> done) {
         String conflict;
@@ -149,37 +151,36 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs a task once this member has made itself known to the cluster and so can serve.
+     * Runs a task after this member has published its attributes and can serve clients.
      *
-     * @param task is run on an agent; must not block
+     * @param task runs on an agent; must not block
      */
     public void whenReady(Runnable task) {
         log.upkeep.whenReady(task);
     }
 
-    /** Runs a task once this member has learnt that it was removed from the cluster. */
+    /** Runs a task when this member learns that it was removed from the cluster. */
     public void whenRemoved(Runnable task) {
         log.removal.onRemoved(task);
     }
 
     /**
-     * Runs a task once this member has learnt that the cluster knows it with another data directory, and does not
-     * listen to it.
+     * Runs a task when this member learns that its peers know it by another data directory ID and drop its messages.
      */
     public void whenStranger(Runnable task) {
         log.lives.whenStranger(task);
     }
 
     /**
-     * Hands leadership over where this member has it and somebody can take it.
+     * Transfers leadership if this member is the leader and another voter is reachable.
      *
-     * @param done runs when that is over, one way or the other; must not block
+     * @param done runs after success or failure; must not block
      */
     public void handOver(Runnable done) {
         log.moves.leave(done);
     }
 
-    /** Ends; requests under way are answered with an error. */
+    /** Stops the member. Requests in flight fail with an error. */
     @Override
     public void close() {
         parts.close();

@@ -3,9 +3,9 @@ package dev.quoin.core.node;
 import dev.quoin.core.cluster.MemberInfo;
 
 /**
- * What a node needs to know.
+ * The configuration of a node.
  *
- * @param member who it is
- * @param options how its features behave
+ * @param member the member's identity and attributes
+ * @param options the feature options
  */
 public record NodeConfig(MemberInfo member, FeatureOptions options) {}

@@ -10,14 +10,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node is put into.
+ * The external dependencies of a node.
  *
- * @param host clock, threads, randomness and meters
- * @param home where the storage backend lives
- * @param peers the links to other members; the engine uses them too, and starts them
- * @param known other members, where the state does not tell yet
- * @param audit hears of every request of a client and its outcome
- * @param tracing follows single requests; null where none is followed
+ * @param host the clock, threads, randomness and meters
+ * @param home the location of the storage backend
+ * @param peers the peer transport; the engine shares it and starts it
+ * @param known other members that the state does not list yet
+ * @param audit receives every client request and its outcome
+ * @param tracing traces individual requests; null disables tracing
  */
 public record NodeEnvironment(
         Host host,
@@ -26,7 +26,7 @@ public record NodeEnvironment(
         List<KnownMember> known,
         AuditHook audit,
         @Nullable Tracing tracing) {
-    /** Without anybody who looks on. */
+    /** Creates an environment without auditing or tracing. */
     public NodeEnvironment(Host host, BackendHome home, PeerHub peers, List<KnownMember> known) {
         this(host, home, peers, known, AuditHook.NONE, null);
     }

@@ -17,7 +17,7 @@ import dev.quoin.protocol.rpc.AlarmType;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Shows the figures that the parts keep anyway, under etcd's names. They are read when somebody looks. */
+/** Exports the components' existing counters under etcd's metric names. Values are read at scrape time. */
 final class NodeMeters {
     private static final KeyRange EVERYTHING = new KeyRange(Keys.EMPTY, null, false);
 

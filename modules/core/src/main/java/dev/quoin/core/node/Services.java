@@ -45,7 +45,7 @@ import dev.quoin.core.upkeep.Defragmenter;
 import dev.quoin.core.watch.HeldWatches;
 import dev.quoin.protocol.method.EtcdMethods;
 
-/** The third step: what clients and probes are served. */
+/** The third stage of assembly: the client services and the HTTP endpoints. */
 final class Services {
     final ApiMethods methods;
     final Pages pages;
@@ -60,7 +60,10 @@ final class Services {
     private final WritePath writes;
     private final Authorizer authorizer;
     private final Readers readers;
-    /** A hash reads the whole store in one go. Among the readers, lists and counts would wait for it. */
+    /**
+     * A separate thread for hashes. A hash scans the whole store and would delay lists and counts on the reader
+     * threads.
+     */
     private final Readers hasher;
 
     Services(
@@ -108,7 +111,7 @@ final class Services {
         peerPages = forPeers(health);
     }
 
-    /** What members ask over HTTP: whoever wants to join, and etcds. */
+    /** Returns the HTTP endpoints for joining members and etcd peers. */
     private Pages forPeers(HealthPages health) {
         long cluster = config.member().identity().clusterId();
         PageHandler members = health.members(cluster);

@@ -18,7 +18,7 @@ import dev.quoin.core.watch.WatchHub;
 import dev.quoin.core.watch.WatchLimits;
 import dev.quoin.core.watch.WatchRules;
 
-/** The first step: the member's data, and the parts that need nothing else. */
+/** The first stage of assembly: the store and the components that depend only on it. */
 final class StorageParts {
     final Tuning tuning;
     final ReplaceableBackend backend;

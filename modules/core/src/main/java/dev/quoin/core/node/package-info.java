@@ -1,4 +1,4 @@
-/** A member put together from its parts. */
+/** Assembles a member from its components. */
 @NullMarked
 package dev.quoin.core.node;
 

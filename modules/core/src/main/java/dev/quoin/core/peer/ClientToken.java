@@ -5,13 +5,13 @@ import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.protocol.rpc.MemberPromoteRequest;
 
 /**
- * The token of a client, in a request that the leader is asked to carry out. A Quoin that leads relies on the member
- * that asks, and skips it. An etcd looks for itself who the client is.
+ * Carries a client's token in a request forwarded to the leader. A Quoin leader trusts the forwarding member and
+ * ignores the token. An etcd leader authenticates the client itself.
  */
 public final class ClientToken {
     private ClientToken() {}
 
-    /** The request with the token that a call has, if it has one. */
+    /** Returns the request with the call's token attached, if the call has one. */
     public static MemberPromoteRequest with(MemberPromoteRequest request, Call call) {
         String token = call.header("token");
         if (token == null) {
@@ -23,7 +23,7 @@ public final class ClientToken {
         return PrivateFields.text(request.toBuilder(), token).build();
     }
 
-    /** The token in a request; empty where there is none. */
+    /** Returns the request's token, or an empty string if it has none. */
     static String in(MemberPromoteRequest request) {
         return PrivateFields.text(request);
     }

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Members of an early version, so that a cluster of theirs can be upgraded one member after the other. Their messages
- * begin with no lives, and two kinds of the engine {@code raft} lack their last field, which is 0 for them. Such a
- * member is recognised by its first message, and until a connection to it is lost: it may come back upgraded. The form
- * is described in docs/formats.md. Safe for use by any thread.
+ * Translates messages for members of an early Quoin version, to allow a rolling upgrade. Their messages have no data
+ * directory IDs, and two {@code raft} message types lack their last field, which is taken as 0. A member counts as
+ * early from its first such message until its connection is lost, because it may return upgraded. docs/formats.md
+ * describes the format. Thread-safe.
  */
 final class EarlyMembers {
     private static final byte VERSION = 1;
@@ -23,14 +23,17 @@ final class EarlyMembers {
 
     private final Set<Long> seen = ConcurrentHashMap.newKeySet();
 
-    /** Whether a message has the early form. One with lives has a random number where this one names its sender. */
+    /**
+     * Returns true if a message has the early format. At the offset of its sender ID, the current format has random
+     * bytes.
+     */
     static boolean isEarly(long sender, byte[] message) {
         return message.length > TERM_AT
                 && message[0] == VERSION
                 && ByteBuffer.wrap(message).order(ByteOrder.LITTLE_ENDIAN).getLong(SENDER_AT) == sender;
     }
 
-    /** A message of an early member as the engine reads it. */
+    /** Converts a message from an early member to the engine's format. */
     byte[] received(long sender, byte[] message) {
         seen.add(sender);
         boolean lacksField = message[1] == APPEND || message[1] == READ_INDEX;
@@ -45,7 +48,7 @@ final class EarlyMembers {
         seen.remove(member);
     }
 
-    /** A message of the engine as an early member reads it. */
+    /** Converts an engine message to the early format. */
     static List<byte[]> toSend(List<byte[]> message) {
         byte kind = message.getFirst()[1];
         byte[] last = message.getLast();
@@ -62,7 +65,7 @@ final class EarlyMembers {
         return parts;
     }
 
-    /** Behind the term, whose bytes say with their highest bit that more follow. */
+    /** Returns the offset after the term, which is a varint. */
     private static int endOfTerm(byte[] message) {
         int at = TERM_AT;
         while (message[at] < 0) {

@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Asks whoever listens at a URL: as a Quoin first, and where that fails as an etcd. Which one it was is remembered, and
- * found out anew once it does not answer. Safe for use by any thread.
+ * Sends an RPC to a peer URL with Quoin's protocol, and falls back to etcd's. A URL found to be an etcd member is
+ * remembered until a request to it fails with an I/O error. Thread-safe.
  */
 public final class EitherLanguage {
     private static final int MAX_REMEMBERED = 1024;
 
     private final Set<URI> etcds = ConcurrentHashMap.newKeySet();
 
-    /** Asks through a transport. */
+    /** Sends an RPC through a transport. */
     public void ask(PeerTransport transport, URI peer, String method, byte[] request, Completion<byte[]> done) {
         if (!etcds.isEmpty() && etcds.contains(peer)) {
             EtcdPeerRpcs.ask(transport, peer, method, request, new Completion<>() {
@@ -53,7 +53,10 @@ public final class EitherLanguage {
         });
     }
 
-    /** An etcd knows no such service or page, or ends the connection, as its version and TLS have it. */
+    /**
+     * Returns true if the failure may come from etcd. Depending on its version and on TLS, etcd reports an unknown
+     * service or path, or closes the connection.
+     */
     private static boolean mayBeEtcd(ClusterException cause) {
         return cause.reason() == Reason.IO
                 || cause.reason() == Reason.UNSUPPORTED

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an etcd asks the leader over HTTP, on the port of members, where a Quoin leads: about leases, and to promote a
- * learner. The answers are those to a Quoin's questions, in etcd's form.
+ * The peer HTTP endpoints that an etcd member calls on a Quoin leader, for leases and learner promotion. They delegate
+ * to the handlers of Quoin's peer RPCs and convert the responses to etcd's format.
  */
 public final class EtcdPages implements Pages {
     private static final String PROMOTE = "/members/promote/";
@@ -30,7 +30,11 @@ public final class EtcdPages implements Pages {
     private final PeerHub hub;
     private final PageHandler members;
 
-    /** @param members the page with all members, which is the answer to a promotion */
+    /**
+     * Creates the endpoints.
+     *
+     * @param members serves the member list, which is the response to a promotion
+     */
     public EtcdPages(PeerHub hub, PageHandler members) {
         this.hub = hub;
         this.members = members;
@@ -88,7 +92,7 @@ public final class EtcdPages implements Pages {
                 : new Page(200, PROTOBUF, Map.of(), answer);
     }
 
-    /** An etcd that gets an answer without a header, be it empty, ends itself. */
+    /** Converts a time-to-live response. etcd exits if the response has no header; an empty one is enough. */
     private static Page timeToLive(byte[] answer) throws InvalidProtocolBufferException {
         LeaseTimeToLiveResponse found = LeaseTimeToLiveResponse.parseFrom(answer);
         byte[] withHeader = found.toBuilder()
@@ -102,20 +106,24 @@ public final class EtcdPages implements Pages {
         return Page.error(404, "lease not found");
     }
 
-    /** Takes a question out of a body. */
+    /** Extracts the RPC request from an HTTP body. */
     @FunctionalInterface
     private interface Question {
         byte[] in(byte[] body) throws InvalidProtocolBufferException;
     }
 
-    /** Makes a page of an answer. */
+    /** Converts an RPC response to an HTTP response. */
     @FunctionalInterface
     private interface Answer {
         @Nullable
         Page page(byte[] answer) throws InvalidProtocolBufferException;
     }
 
-    /** @param page makes the page of what was answered, or null where it answers itself */
+    /**
+     * Returns a completion that sends the HTTP response.
+     *
+     * @param page converts the RPC response, or returns null if it sends the HTTP response itself
+     */
     private static Completion<byte[]> answering(Consumer<Page> answer, Answer page) {
         return new Completion<>() {
             @Override
@@ -138,7 +146,7 @@ public final class EtcdPages implements Pages {
         };
     }
 
-    /** A page that hands a question on. */
+    /** An endpoint that delegates to a peer RPC handler. */
     private final class Asking implements PageHandler {
         private final String question;
         private final Question request;

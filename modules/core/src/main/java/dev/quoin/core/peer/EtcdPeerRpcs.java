@@ -25,7 +25,7 @@ import dev.quoin.protocol.rpc.ResponseHeader;
 import java.net.URI;
 import java.nio.ByteBuffer;
 
-/** The questions between members as an etcd is asked them, over HTTP; docs/formats.md lists them. */
+/** Maps peer RPCs to etcd's HTTP endpoints. docs/formats.md lists them. */
 final class EtcdPeerRpcs {
     private static final String PROTOBUF = "application/protobuf";
     private static final String JSON = "application/json";
@@ -41,7 +41,7 @@ final class EtcdPeerRpcs {
 
     private EtcdPeerRpcs() {}
 
-    /** Makes an answer as a Quoin would give it. */
+    /** Converts etcd's HTTP response to Quoin's RPC response. */
     @FunctionalInterface
     private interface Reading {
         byte[] read(PeerResponse response) throws InvalidProtocolBufferException;
@@ -131,7 +131,7 @@ final class EtcdPeerRpcs {
                 case TIMEOUT -> Reason.TIMEOUT;
                 case REFUSED -> Reason.REJECTED;
                 case NOT_FOUND -> Reason.IO;
-                // An etcd that does not lead any more has no other word for it.
+                // etcd has no specific status for having lost leadership.
                 default -> Reason.LEADER_CHANGED;
             };
             throw new ClusterException(reason, response.status() + " " + text(response));
@@ -139,7 +139,10 @@ final class EtcdPeerRpcs {
         return response;
     }
 
-    /** A server without the page answers with the same status, and says nothing of the lease by it. */
+    /**
+     * Returns true if etcd reports a missing lease. The status is not enough, because a missing endpoint also yields
+     * 404.
+     */
     private static boolean lacksLease(PeerResponse response) {
         return response.status() == NOT_FOUND && text(response).contains("lease not found");
     }
@@ -163,7 +166,7 @@ final class EtcdPeerRpcs {
         return LeaseTimeToLiveResponse.newBuilder().setID(id).setTTL(-1).build().toByteArray();
     }
 
-    /** etcd has one status for two reasons, and says which in words. */
+    /** Converts a promotion response. etcd uses one status for two errors and distinguishes them only in the text. */
     private static byte[] promoted(PeerResponse response) {
         return switch (response.status()) {
             case OK -> LeaderVerdict.of(null);
@@ -177,7 +180,10 @@ final class EtcdPeerRpcs {
         };
     }
 
-    /** An etcd keeps the hash that a compaction has found; another one cannot be compared. */
+    /**
+     * Converts a hash response. etcd keeps the hash computed at a compaction; a hash with another compacted revision is
+     * not comparable.
+     */
     private static byte[] hash(PeerResponse response, long compacted) {
         if (response.status() == BAD_REQUEST) {
             return hash(text(response).contains("has been compacted") ? GONE : PENDING, 0);

@@ -5,7 +5,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import java.util.List;
 
-/** The messages that etcds put around a question about a lease, and its answer: both are the only field. */
+/**
+ * etcd's wrapper for lease time-to-live requests and responses between peers. The wrapped message is its only field.
+ */
 final class EtcdWrapped {
     private static final int FIELD = 1;
 

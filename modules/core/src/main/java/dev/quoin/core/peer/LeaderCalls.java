@@ -16,10 +16,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Asks the leader, whoever that is, and asks again while leadership moves, until the time is up. Safe for use by any
- * thread; never blocks.
- */
+/** Sends RPCs to the current leader, and retries during leader changes until the timeout. Thread-safe; never blocks. */
 public final class LeaderCalls {
     private static final int MOST_OPEN = 8192;
     private static final long RETRY = 100_000_000L;
@@ -33,10 +30,10 @@ public final class LeaderCalls {
     private final AtomicInteger open = new AtomicInteger();
 
     /**
-     * Asks through a transport.
+     * Creates a client for leader RPCs.
      *
-     * @param context whose agent runs what has to wait, and has room for all questions that may be open
-     * @param timeoutNanos how long a question may take
+     * @param context provides the agent that runs the attempts; its inbox must fit all pending RPCs
+     * @param timeoutNanos the timeout of an RPC
      */
     public LeaderCalls(PeerTransport peers, MemberContext context, long timeoutNanos) {
         this.peers = peers;
@@ -47,7 +44,7 @@ public final class LeaderCalls {
         this.timeoutNanos = timeoutNanos;
     }
 
-    /** Asks; where this member leads itself meanwhile, the question fails with {@link Reason#LEADER_CHANGED}. */
+    /** Sends an RPC. Fails with {@link Reason#LEADER_CHANGED} if this member becomes the leader in the meantime. */
     public void ask(String method, byte[] request, Completion<byte[]> done) {
         Asking asking = new Asking(method, request, done, clock.nanoTime() + timeoutNanos);
         if (open.incrementAndGet() > MOST_OPEN || !agent.offer(asking)) {

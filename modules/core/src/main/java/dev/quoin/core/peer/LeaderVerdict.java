@@ -6,7 +6,7 @@ import dev.quoin.protocol.error.EtcdError;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** What a leader says to a request that another member has passed on: the name of an error, or nothing. */
+/** Encodes the leader's result for a forwarded request: the name of an error, or empty on success. */
 public final class LeaderVerdict {
     private LeaderVerdict() {}
 
@@ -21,12 +21,12 @@ public final class LeaderVerdict {
         try {
             return EtcdError.valueOf(new String(verdict, StandardCharsets.US_ASCII));
         } catch (IllegalArgumentException e) {
-            // A leader of a later version may know errors that this one does not.
+            // A leader of a later version may report errors that this version does not know.
             return EtcdError.UNHEALTHY;
         }
     }
 
-    /** The error for a leader that could not be asked. */
+    /** Returns the client error for a failed RPC to the leader. */
     public static EtcdError error(ClusterException cause) {
         return ConsensusErrors.of(cause.reason());
     }

@@ -14,13 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the data directory of a member from another one under the same id, by a number that each directory gets when it
- * is made, its life. A member without its data has forgotten for whom it voted and what it acknowledged; so its
- * messages must not count, and it must end. Each message begins with the life of the sender, and with that by which the
- * sender knows the receiver. Safe for use by any thread.
+ * Detects members that have lost or replaced their data directory. Each directory gets an ID (its "life") when it is
+ * created. A member without its data has forgotten its vote and the entries that it acknowledged, so its messages must
+ * be dropped and it must exit. Each message starts with the sender's directory ID and the ID that the sender has on
+ * record for the receiver. Thread-safe.
  */
 public final class Lives {
-    /** Knows nobody, and so admits everybody. */
+    /** An instance without stored IDs, which accepts every sender. */
     static final Lives NONE = new Lives(null, 0);
 
     private static final Logger LOG = LoggerFactory.getLogger(Lives.class);
@@ -28,7 +28,9 @@ public final class Lives {
 
     private final @Nullable Store store;
     private final long own;
-    /** What was read of the state. A member's first life counts as long as it is a member, so this stays true. */
+    /**
+     * Caches the stored IDs. A member's first ID is valid for as long as it is a member, so entries never become stale.
+     */
     private final Map<Long, Long> known = new ConcurrentHashMap<>();
 
     private final Set<Long> refused = ConcurrentHashMap.newKeySet();
@@ -39,17 +41,19 @@ public final class Lives {
         this.own = own;
     }
 
-    /** As a member's state knows them. */
+    /** Creates an instance that reads the peers' IDs from the store. */
     public static Lives of(Store store, long own) {
         return new Lives(store, own);
     }
 
-    /** Runs a task once another member is found to know this one with another data directory; must not block. */
+    /**
+     * Runs a task when a peer is found to have a different directory ID on record for this member. It must not block.
+     */
     public void whenStranger(Runnable task) {
         stranger.thenRun(task);
     }
 
-    /** What a message to a member begins with. */
+    /** Returns the header for a message to a member. */
     byte[] stamp(long receiver) {
         return ByteBuffer.allocate(STAMP_BYTES)
                 .putLong(own)
@@ -64,7 +68,7 @@ public final class Lives {
                 .array();
     }
 
-    /** The rest of a message, in place. */
+    /** Returns the message after its header, without copying. */
     static ByteBuffer behindStamp(byte[] message) {
         return ByteBuffer.wrap(message, STAMP_BYTES, message.length - STAMP_BYTES);
     }
@@ -73,7 +77,7 @@ public final class Lives {
         return Arrays.copyOfRange(message, STAMP_BYTES, message.length);
     }
 
-    /** Whether a message counts. */
+    /** Returns true if the directory IDs in the message's header match, so that it is accepted. */
     boolean admits(long sender, byte[] message) {
         if (message.length < STAMP_BYTES) {
             return false;
@@ -92,7 +96,7 @@ public final class Lives {
         return true;
     }
 
-    /** Whether a message of an early member counts, which says no life. */
+    /** Returns true if a message from an early version, which has no directory ID, is accepted. */
     boolean admitsWithoutLife(long sender) {
         if (known(sender) != 0) {
             refuse(sender);
@@ -114,7 +118,7 @@ public final class Lives {
         }
     }
 
-    /** The life of a member, or 0 where it has not told it yet. */
+    /** Returns a member's directory ID, or 0 if it has not published one yet. */
     private long known(long member) {
         Long seen = known.get(member);
         if (seen != null || store == null) {

@@ -14,13 +14,13 @@ import dev.quoin.protocol.rpc.ResponseHeader;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 
-/** The question that one who wants to join asks: which cluster is this, and who are its members? */
+/** The peer RPC with which a joining member fetches the cluster ID and the member list. */
 public final class MembersRpc {
     private static final String METHOD = "members";
 
     private MembersRpc() {}
 
-    /** Answers from a member's state, whether or not it is up to date. */
+    /** Registers the handler. It responds from the local state, which may be stale. */
     public static void answer(PeerHub hub, Store store, ResponseHeader header) {
         hub.answer(METHOD, (request, answer) -> {
             try (StoreView view = store.openView()) {
@@ -33,7 +33,7 @@ public final class MembersRpc {
         });
     }
 
-    /** Asks the member at a URL, which may be an etcd. */
+    /** Queries the Quoin or etcd member at a URL. */
     public static CompletableFuture<KnownCluster> ask(PeerTransport transport, URI peer) {
         CompletableFuture<KnownCluster> result = new CompletableFuture<>();
         new EitherLanguage().ask(transport, peer, METHOD, new byte[0], new Completion<>() {

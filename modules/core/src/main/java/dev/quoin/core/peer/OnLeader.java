@@ -12,47 +12,50 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Answers a call on the leader: here where this member leads, else by asking the leader, and over again when leadership
- * moves meanwhile.
+ * Runs a call on the leader: locally if this member is the leader, and otherwise by RPC. Retries if leadership changes.
  */
 public final class OnLeader {
     private final LeaderCalls leader;
     private final BooleanSupplier leading;
 
-    /** @param leading whether this member answers as the leader */
+    /**
+     * Creates a dispatcher.
+     *
+     * @param leading returns true while this member responds as the leader
+     */
     public OnLeader(LeaderCalls leader, BooleanSupplier leading) {
         this.leader = leader;
         this.leading = leading;
     }
 
     /**
-     * An RPC to the leader. Nothing is encoded or parsed where this member answers itself.
+     * An RPC to the leader. Nothing is encoded or parsed if this member responds locally.
      *
-     * @param method the name under which the leader answers the same
-     * @param request makes the encoded request
-     * @param parser reads the leader's answer
+     * @param method the name of the RPC
+     * @param request creates the encoded request
+     * @param parser decodes the leader's response
      */
     public record Question<T>(String method, Supplier<byte[]> request, Parser<T> parser) {}
 
-    /** Reads an encoded answer. */
+    /** Decodes a response. */
     @FunctionalInterface
     public interface Parser<T> {
-        /** Reads it. */
+        /** Returns the decoded response. */
         T parse(byte[] answer) throws InvalidProtocolBufferException;
     }
 
-    /** An answer from this member's own state. */
+    /** Computes a response from the local state. */
     @FunctionalInterface
     public interface Local<T> {
-        /** Answers now or later; fails where leadership was lost meanwhile. */
+        /** Responds now or later. Fails if leadership is lost in the meantime. */
         void answer(Completion<T> done);
     }
 
     /**
-     * Answers a call; begun on its loop.
+     * Runs a call on the leader. Must be called on the call's event loop.
      *
-     * @param local answers here, called on the call's loop
-     * @param answered takes the answer, wherever it comes from; on any thread
+     * @param local computes the response locally; called on the call's event loop
+     * @param answered receives the local or remote response, on any thread
      */
     public <T> void ask(Call call, Question<T> question, Local<T> local, Consumer<T> answered) {
         if (!leading.getAsBoolean()) {

@@ -19,9 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the transport's peers in step with the members. One that is not among the members yet, because this member has
- * not caught up with the log, stays: only one that was a member before and is not any more has left. Used by one thread
- * at a time.
+ * Keeps the transport's peers in sync with the members. A peer is removed only if it was a member and no longer is.
+ * Other peers stay, because this member may not have applied their addition yet. Used by one thread at a time.
  */
 public final class PeerDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDirectory.class);
@@ -30,18 +29,18 @@ public final class PeerDirectory {
     private final long ownId;
     private final Set<Long> members = new HashSet<>();
 
-    /** For the peers of a member. */
+    /** Creates the directory of a member's peers. */
     public PeerDirectory(PeerTransport transport, long ownId) {
         this.transport = transport;
         this.ownId = ownId;
     }
 
-    /** Adds peers that are known from elsewhere than this member's state. */
+    /** Adds peers that are known from a source other than the local state. */
     public void hint(Collection<KnownMember> known) {
         known.forEach(this::dial);
     }
 
-    /** These are the members now. */
+    /** Updates the peers to match the current members. */
     public void update(Collection<Member> now) {
         Set<Long> left = new HashSet<>(members);
         members.clear();
@@ -57,7 +56,7 @@ public final class PeerDirectory {
         }
     }
 
-    /** These were members once: whoever of them comes back is to be told so. */
+    /** Marks former members as removed, so that the transport notifies them if they reconnect. */
     public void removed(Collection<Long> ids) {
         ids.forEach(transport::removePeer);
     }
@@ -69,12 +68,12 @@ public final class PeerDirectory {
         }
     }
 
-    /** Where a member is reached; what is no URL is left out. */
+    /** Returns a member's peer URLs, skipping invalid ones. */
     public static List<URI> urls(Member member) {
         return urls(KnownMember.of(member));
     }
 
-    /** Where the other members of the state are reached, by id. */
+    /** Returns the peer URLs of all other stored members by ID. */
     public static Map<Long, List<URI>> others(Store store, long ownId) {
         Map<Long, List<URI>> others = new HashMap<>();
         try (StoreView view = store.openView()) {

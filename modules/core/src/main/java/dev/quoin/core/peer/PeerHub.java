@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peer transport as the consensus engine and the core share it: the engine gets what is sent to engines, the core
- * the questions. Safe for use by any thread.
+ * Shares the peer transport between the consensus engine and the core. The engine receives the consensus messages, and
+ * the core receives the RPCs that it has registered. Thread-safe.
  */
 public final class PeerHub implements PeerTransport {
     private final PeerTransport transport;
@@ -29,24 +29,24 @@ public final class PeerHub implements PeerTransport {
     private volatile Lives lives = Lives.NONE;
     private volatile Runnable removed = () -> {};
 
-    /** Over a transport that is not started. */
+    /** Wraps a transport that has not been started. */
     public PeerHub(PeerTransport transport) {
         this.transport = transport;
     }
 
-    /** Answers one kind of question; called by the transport's threads, must not block. */
+    /** Handles one peer RPC. Called by the transport's threads; must not block. */
     @FunctionalInterface
     public interface Question {
-        /** Answers now or later, once. */
+        /** Responds exactly once, now or later. */
         void asked(byte[] request, Completion<byte[]> answer);
     }
 
-    /** From now on, questions of this name are answered. */
+    /** Registers the handler of an RPC. */
     public void answer(String method, Question question) {
         questions.put(method, question);
     }
 
-    /** Asks this very member. */
+    /** Calls the local handler of an RPC. */
     void askHere(String method, byte[] request, Completion<byte[]> answer) {
         Question question = questions.get(method);
         if (question == null) {
@@ -60,12 +60,12 @@ public final class PeerHub implements PeerTransport {
         }
     }
 
-    /** From now on messages say from which data directory they come, and those of foreign ones are dropped. */
+    /** Enables directory ID checks: outgoing messages carry the IDs, and incoming ones with wrong IDs are dropped. */
     public void guard(Lives known) {
         lives = known;
     }
 
-    /** Runs when another member says that this one was removed from the cluster. */
+    /** Sets the task to run when a peer reports that this member was removed from the cluster. */
     public void whenRemoved(Runnable task) {
         removed = task;
     }
@@ -101,7 +101,7 @@ public final class PeerHub implements PeerTransport {
         return transport.language(memberId);
     }
 
-    /** An etcd knows nothing of data directories, nor of early members. */
+    /** Sends a message. Messages to etcd members get no directory IDs and no early-format conversion. */
     @Override
     public boolean send(long memberId, Lane lane, PeerLanguage language, List<byte[]> message) {
         return language == PeerLanguage.OWN
@@ -130,7 +130,7 @@ public final class PeerHub implements PeerTransport {
         }
     }
 
-    /** Whoever listens at the URL may be an etcd, which is asked in its own way. */
+    /** Sends an RPC, using etcd's protocol if the peer runs etcd. */
     @Override
     public void call(URI peer, String method, byte[] request, Completion<byte[]> done) {
         etcds.ask(transport, peer, method, request, done);
@@ -173,7 +173,7 @@ public final class PeerHub implements PeerTransport {
             }
         }
 
-        /** The engine's part of a snapshot's message, or null where the message does not count. */
+        /** Returns the engine's part of a snapshot message, or null if the message is rejected. */
         private byte @Nullable [] admitted(long from, byte[] message) {
             if (EarlyMembers.isEarly(from, message)) {
                 return lives.admitsWithoutLife(from) ? early.received(from, message) : null;

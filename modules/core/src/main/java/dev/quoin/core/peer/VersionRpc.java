@@ -12,14 +12,14 @@ import dev.quoin.core.store.StoreView;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 
-/** The question that the leader asks every member: which versions does it have? */
+/** The peer RPC with which the leader fetches each member's versions. */
 public final class VersionRpc {
-    /** Its name. */
+    /** The name of the RPC. */
     public static final String METHOD = "version";
 
     private VersionRpc() {}
 
-    /** Answers from a member's state. */
+    /** Registers the handler, which responds from the local state. */
     public static void answer(PeerHub hub, Store store, String apiVersion) {
         hub.answer(METHOD, (request, answer) -> {
             try (StoreView view = store.openView()) {
@@ -28,7 +28,7 @@ public final class VersionRpc {
         });
     }
 
-    /** Asks the member at a URL, which may be an etcd. A Quoin that does not know the question fails. */
+    /** Queries the Quoin or etcd member at a URL. Fails for an early Quoin version that lacks this RPC. */
     public static CompletableFuture<MemberVersion> ask(PeerTransport transport, URI peer) {
         CompletableFuture<MemberVersion> result = new CompletableFuture<>();
         new EitherLanguage().ask(transport, peer, METHOD, new byte[0], new Completion<>() {
@@ -50,7 +50,7 @@ public final class VersionRpc {
         return result;
     }
 
-    /** Whether a question failed because the member, a Quoin of an early version, does not know it. */
+    /** Returns true if the RPC failed because the member runs an early Quoin version that lacks it. */
     public static boolean isUnknown(ClusterException cause) {
         return cause.reason() == Reason.REJECTED
                 && String.valueOf(cause.getMessage()).contains("answers no question");

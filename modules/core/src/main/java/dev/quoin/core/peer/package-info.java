@@ -1,4 +1,4 @@
-/** How members know of each other and what they ask each other, beside what the consensus engine sends. */
+/** Peer discovery and the RPCs between members, apart from the consensus engine's messages. */
 @NullMarked
 package dev.quoin.core.peer;
 

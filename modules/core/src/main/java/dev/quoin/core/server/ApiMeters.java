@@ -18,11 +18,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** Counts what clients ask and are answered. Safe for use by any thread. */
+/** Collects metrics on client requests and responses. Thread-safe. */
 public final class ApiMeters {
     private static final String VERSION = "client-api-version";
     private static final String UNKNOWN = "unknown";
-    /** Clients can send whatever they like, and every version is a series of its own. */
+    /** Bounds the label cardinality, because clients can send any version and each creates a series. */
     private static final int MAX_VERSIONS = 16;
 
     final Clock clock;
@@ -32,7 +32,7 @@ public final class ApiMeters {
     final LogSampler slowLines = new LogSampler();
     private final Meters meters;
     private final KeyPrefixes prefixes;
-    /** Complete before the first call. */
+    /** Filled before the first call and not modified afterwards. */
     private final List<MethodMeter> methods = new ArrayList<>();
 
     private final Map<String, LongAdder> unaryVersions = new ConcurrentHashMap<>();
@@ -60,17 +60,17 @@ public final class ApiMeters {
         return meter;
     }
 
-    /** Shows the figures of all methods, to be called when somebody is about to look for the first time. */
+    /** Registers the metrics of all methods. Must be called before the first scrape. */
     public void show() {
         methods.forEach(MethodMeter::show);
     }
 
-    /** Which keys are asked for most. */
+    /** Returns the request counts by key prefix. */
     public KeyPrefixes prefixes() {
         return prefixes;
     }
 
-    /** The same method, counted; its calls are followed by whom a source chooses. */
+    /** Wraps a unary handler with metrics and the optional observers. */
     UnaryHandler counted(EtcdMethods method, UnaryHandler handler, CallObserver.@Nullable Source observers) {
         MethodMeter meter = meter(method);
         return (call, request) -> {
@@ -83,7 +83,7 @@ public final class ApiMeters {
         };
     }
 
-    /** The same for a method of another kind. */
+    /** Wraps a stream handler with metrics and the optional observers. */
     StreamHandler counted(EtcdMethods method, StreamHandler handler, CallObserver.@Nullable Source observers) {
         MethodMeter meter = meter(method);
         return call -> {

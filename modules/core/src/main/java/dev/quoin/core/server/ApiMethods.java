@@ -24,7 +24,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The methods that are served, by name. Filled before a transport sees it, unchanged afterwards. */
+/** The served methods by path. Filled before it is passed to a transport, and not modified afterwards. */
 public final class ApiMethods implements ApiHandler {
     private final Map<String, ApiMethod> methods = new HashMap<>();
     private final Eligibility eligibility;
@@ -36,12 +36,12 @@ public final class ApiMethods implements ApiHandler {
     private final RequestCopies copies = new RequestCopies();
 
     /**
-     * Every call passes these.
+     * Creates an empty registry with the checks that every call passes.
      *
-     * @param eligibility refuses calls that this member cannot serve now
-     * @param authorizer tells who makes a call, and what a user may do
-     * @param arriving holds calls back whose token this member cannot know yet
-     * @param observers follow calls to their ends
+     * @param eligibility rejects calls that this member cannot serve now
+     * @param authorizer identifies the caller and checks permissions
+     * @param arriving delays calls whose login this member has not applied yet
+     * @param observers audit and trace calls
      * @param meters count every call
      */
     public ApiMethods(
@@ -68,7 +68,7 @@ public final class ApiMethods implements ApiHandler {
         return methods.values();
     }
 
-    /** Adds a method with one request and one response. Whatever its handler throws becomes the call's error. */
+    /** Adds a unary method. An exception from its handler becomes the call's error. */
     public void unary(EtcdMethods method, UnaryMethod handler) {
         UnaryHandler guarded = (call, request) -> serve(method, handler, call, request);
         add(new ApiMethod.Unary(method.path(), meters.counted(method, guarded, observers.of(method))));
@@ -98,7 +98,7 @@ public final class ApiMethods implements ApiHandler {
                     return;
                 }
                 case USER -> {
-                    // A user of whom this member may not have heard yet.
+                    // This member may not have applied the user's creation yet.
                     if (caller.isVouchedFor()) {
                         authorizer.check(
                                 call,
@@ -111,7 +111,7 @@ public final class ApiMethods implements ApiHandler {
                     authorizer.authentication().access(caller).requireUser();
                 }
                 case NOTHING -> {
-                    // The handler looks at the request.
+                    // The handler checks the request.
                 }
             }
         }
@@ -156,7 +156,7 @@ public final class ApiMethods implements ApiHandler {
                 : EndedStream.with(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
     }
 
-    /** Adds a method of another kind. */
+    /** Adds a streaming method. */
     public void streaming(EtcdMethods method, StreamHandler handler) {
         StreamHandler permitted = call -> openPermitted(method, handler, call);
         StreamHandler known = call -> arriving.isOnItsWay(call) ? openLater(permitted, call) : permitted.open(call);

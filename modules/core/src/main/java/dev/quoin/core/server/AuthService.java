@@ -35,22 +35,22 @@ import java.util.Base64;
 import java.util.function.Function;
 
 /**
- * The Auth service. Every request goes through the log, reads too. A password is hashed on its way there, so that the
- * log has the hash only.
+ * The Auth service. Every request goes through the log, including reads. Passwords are hashed before they are proposed,
+ * so the log contains only hashes.
  */
 public final class AuthService {
     private final Proposer proposer;
     private final Passwords passwords;
     private final LogIns logIns;
 
-    /** With what hashes passwords, and what logs users in. */
+    /** Creates the service. */
     public AuthService(Proposer proposer, Passwords passwords, LogIns logIns) {
         this.proposer = proposer;
         this.passwords = passwords;
         this.logIns = logIns;
     }
 
-    /** Offers its methods. */
+    /** Registers the service's methods. */
     public void register(ApiMethods methods) {
         passedOn(methods, EtcdMethods.AUTH_ENABLE, AUTH_ENABLE_FIELD_NUMBER);
         passedOn(methods, EtcdMethods.AUTH_DISABLE, AUTH_DISABLE_FIELD_NUMBER);
@@ -93,7 +93,7 @@ public final class AuthService {
         }
     }
 
-    /** Without a password the request may bring a hash of its own. */
+    /** Changes a password. A request without a password may supply a hash instead. */
     private void changePassword(Call call, Caller caller, ByteBuffer message) {
         AuthUserChangePasswordRequest request = Decoding.parse(() -> AuthUserChangePasswordRequest.parseFrom(message));
         AuthUserChangePasswordRequest bare = request.toBuilder().clearPassword().build();

@@ -17,8 +17,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Checks requests before they go into the log, where they are checked again when they are applied. What this member
- * knows of users may be behind; so before it says no, it asks again once it is up to date.
+ * Authorizes requests before they are proposed; they are checked again when they are applied. This member's auth state
+ * may be stale, so a denied request is checked again after a read barrier before it is rejected.
  */
 public final class Authorizer {
     private static final int MAX_EARLY_KEYS = 256;
@@ -28,19 +28,18 @@ public final class Authorizer {
     private final LinearizableReads reads;
     private final RequestCopies copies = new RequestCopies();
 
-    /** With what is needed for asking again. */
+    /** Creates an authorizer. */
     public Authorizer(Authentication authentication, LoopViews views, LinearizableReads reads) {
         this.authentication = authentication;
         this.views = views;
         this.reads = reads;
     }
 
-    /** Whether anything is checked at all. */
+    /** Returns true if authentication is enabled. */
     boolean areNeeded() {
         return authentication.isOn();
     }
 
-    /** Who is who. */
     Authentication authentication() {
         return authentication;
     }
@@ -59,21 +58,21 @@ public final class Authorizer {
         };
     }
 
-    /** Passes a request on whose caller may do everything. */
+    /** Passes a request on if its caller is an administrator. */
     void admin(Call call, Caller caller, ByteBuffer request, BiConsumer<Caller, ByteBuffer> then) {
         check(call, caller, request, Access::requireAdmin, then);
     }
 
     /**
-     * Passes a request on when it is permitted, and answers it when it is not.
+     * Passes a request on if it is permitted, and otherwise fails the call.
      *
-     * @param request valid until this returns
-     * @param needs throws when it is not permitted
-     * @param then gets who asks and the request, valid until it returns
+     * @param request valid until this method returns
+     * @param needs throws if the request is not permitted
+     * @param then receives the caller and the request, which is valid until it returns
      */
     void check(
             Call call, Caller caller, ByteBuffer request, Consumer<Access> needs, BiConsumer<Caller, ByteBuffer> then) {
-        // While nothing is checked, looking at what a request needs would copy every key of a transaction for nothing.
+        // Skip the check while auth is disabled, because it would needlessly copy every key of a transaction.
         if (!areNeeded() || isPermitted(caller, needs)) {
             then.accept(caller, request);
             return;

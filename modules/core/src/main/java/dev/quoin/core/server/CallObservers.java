@@ -14,18 +14,18 @@ import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Who follows calls: the audit log, traces, both or nobody. */
+/** Combines the observers of calls: the audit log, tracing, both or neither. */
 public final class CallObservers {
     private final AuditHook audit;
     private final Callers callers;
     private final CallObserver.@Nullable Source traces;
 
     /**
-     * With what there is of them.
+     * Creates the observers.
      *
-     * @param audit hears of every call; {@link AuditHook#NONE} of none
-     * @param callers tell the audit log who asks
-     * @param tracing null where nothing is traced
+     * @param audit receives every call; {@link AuditHook#NONE} disables auditing
+     * @param callers identifies callers for the audit log
+     * @param tracing null if tracing is disabled
      */
     public CallObservers(AuditHook audit, Callers callers, @Nullable Tracing tracing, Clock clock) {
         this.audit = audit;
@@ -33,7 +33,7 @@ public final class CallObservers {
         this.traces = FollowedCall.source(tracing, clock);
     }
 
-    /** Who follows the calls of a method; null for nobody. */
+    /** Returns the observer source for a method, or null if its calls are not observed. */
     CallObserver.@Nullable Source of(EtcdMethods method) {
         CallObserver.Source trail = AuditTrails.of(audit, callers, method);
         CallObserver.Source trace = traces;
@@ -47,13 +47,13 @@ public final class CallObservers {
         };
     }
 
-    /** A request whose caller bears the mark of whoever follows the call. */
+    /** Returns the caller, tagged by the call's observer if it has one. */
     static Caller asking(Call call, Caller caller) {
         CallObserver observer = call instanceof MeteredCall metered ? metered.observer() : null;
         return observer == null ? caller : observer.asking(caller);
     }
 
-    /** What a call does after it has waited, seen by whoever follows it. */
+    /** Wraps a call's continuation so that its observer records the wait. */
     static Runnable waiting(Call call, String what, Runnable then) {
         CallObserver observer = call instanceof MeteredCall metered ? metered.observer() : null;
         return observer == null ? then : observer.waiting(what, then);

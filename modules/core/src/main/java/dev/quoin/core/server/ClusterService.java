@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The Cluster service, but for promotions. */
+/** The Cluster service, except for promotions. */
 public final class ClusterService {
     private final LocalState state;
     private final LinearizableReads reads;
@@ -84,7 +84,7 @@ public final class ClusterService {
         control.guard().mayAdd(responses.members(), request.getIsLearner());
         long seconds = TimeUnit.MILLISECONDS.toSeconds(clock.wallMillis());
         Member added = Member.newBuilder()
-                // Whatever the cluster's token, etcd leaves it out here.
+                // etcd omits the cluster token here.
                 .setID(ClusterIds.addedMember(urls, "", seconds))
                 .addAllPeerURLs(urls)
                 .setIsLearner(request.getIsLearner())
@@ -92,7 +92,7 @@ public final class ClusterService {
         reads.begin(call, () -> addNow(call, added));
     }
 
-    /** What this member has applied is up to date; so the number of learners is known. */
+    /** Adds the member. Runs after a read barrier, so the number of learners is current. */
     private void addNow(Call call, Member added) {
         MemberChange.Kind kind = added.getIsLearner() ? MemberChange.Kind.ADD_LEARNER : MemberChange.Kind.ADD_VOTER;
         Member proposed = added.getIsLearner() ? LearnerLimit.with(added, maxLearners) : added;

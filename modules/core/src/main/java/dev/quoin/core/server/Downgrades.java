@@ -24,9 +24,9 @@ import java.nio.ByteBuffer;
 import java.util.regex.Pattern;
 
 /**
- * Answers requests to downgrade a cluster. No version of Quoin serves an earlier version of etcd's API, so as long as a
- * Quoin is asked, and thus a member, no version is a target. An etcd in the same cluster may have begun a downgrade; a
- * cancellation ends it here too. As in etcd, it is also confirmed where there is nothing to cancel.
+ * Handles downgrade requests. No Quoin version serves an older etcd API, so every target version is rejected. An etcd
+ * member of the same cluster may have started a downgrade, which can be cancelled here. As in etcd, cancelling succeeds
+ * even if no downgrade is in progress.
  */
 final class Downgrades {
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+(\\.\\d+)?([-+][0-9A-Za-z.+-]+)?");
@@ -45,7 +45,7 @@ final class Downgrades {
         methods.unary(EtcdMethods.MAINTENANCE_DOWNGRADE, this::answer);
     }
 
-    /** What a member's status says of a downgrade. */
+    /** Returns the downgrade information for a Status response. */
     static DowngradeInfo info(ReadView state) {
         String target = ClusterTable.downgrade(state);
         return target == null

@@ -12,8 +12,8 @@ import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 
 /**
- * What every call has to pass before its handler sees it: a learner answers for its status and its own data only, and a
- * client may ask for a member that knows of a leader. Costs a read of the status and a look at the headers.
+ * The admission check before every handler. A learner serves only its status and its local data, and a client may
+ * require a member that knows a leader. Costs one status read and one header lookup.
  */
 public final class Eligibility {
     private static final String HAS_LEADER = "hasleader";
@@ -22,13 +22,21 @@ public final class Eligibility {
     private final ConsensusNode consensus;
     private final LeaderStreams streams;
 
-    /** @param streams ends those that need a leader */
+    /**
+     * Creates the check.
+     *
+     * @param streams closes the streams that require a leader when it is lost
+     */
     public Eligibility(ConsensusNode consensus, LeaderStreams streams) {
         this.consensus = consensus;
         this.streams = streams;
     }
 
-    /** @throws RequestException when a call is not admitted */
+    /**
+     * Admits a unary call.
+     *
+     * @throws RequestException if the call is rejected
+     */
     void admit(EtcdMethods method, Call call, ByteBuffer request) {
         ConsensusStatus status = consensus.status();
         if (status.learner() && !isForLearners(method, request)) {
@@ -39,7 +47,10 @@ public final class Eligibility {
         }
     }
 
-    /** The same for a stream, which moreover ends when the leader is lost for long. */
+    /**
+     * Wraps a stream handler with the admission check. A stream that requires a leader is also closed after a long time
+     * without one.
+     */
     StreamHandler admitting(EtcdMethods method, StreamHandler handler) {
         return call -> {
             ConsensusStatus status = consensus.status();

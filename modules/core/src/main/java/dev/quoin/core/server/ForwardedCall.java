@@ -14,18 +14,18 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that passes everything on to another one; subclasses change some of it. It can wait for the outcome of the
- * request that it proposes, so that none of the many puts needs an object for that.
+ * A call that delegates to another call; subclasses override some methods. It is also the waiter for its own proposal,
+ * which saves one allocation per put.
  */
 abstract class ForwardedCall implements Call, Waiter {
-    /** The call that everything goes to. */
+    /** The delegate. */
     final Call call;
 
     ForwardedCall(Call call) {
         this.call = call;
     }
 
-    /** Who answers a call with the outcome of its request. */
+    /** Returns a waiter that sends a proposal's outcome as the call's response. */
     static Waiter answering(Call call) {
         return call instanceof ForwardedCall forwarded ? forwarded : outcome -> Answers.send(call, outcome);
     }

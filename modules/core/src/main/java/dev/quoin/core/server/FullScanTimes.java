@@ -5,7 +5,7 @@ import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
 import java.util.function.Supplier;
 
-/** Measures what reads the whole store: hashes and backups. Safe for use by any thread. */
+/** Measures the operations that scan the whole store: hashes and backups. Thread-safe. */
 public final class FullScanTimes {
     private final Clock clock;
     private final Meters.Histogram hashes;
@@ -44,7 +44,7 @@ public final class FullScanTimes {
         return result;
     }
 
-    /** A backup begins; what is returned is to be run once it has been sent. */
+    /** Starts timing a backup. Run the result after the backup has been sent. */
     Runnable backup() {
         long begun = clock.nanoTime();
         return () -> backups.observeNanos(clock.nanoTime() - begun);

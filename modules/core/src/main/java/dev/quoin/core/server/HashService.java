@@ -43,7 +43,7 @@ public final class HashService {
         methods.unary(EtcdMethods.MAINTENANCE_HASH_KV, this::hashKv);
     }
 
-    /** Reads the whole store, so it is done on a reader's thread. */
+    /** Runs on a reader thread, because it scans the whole store. */
     private void hashKv(Call call, Caller caller, ByteBuffer message) {
         HashKVRequest request = Decoding.parse(() -> HashKVRequest.parseFrom(message));
         onReader(call, view -> hashKv(view, request.getRevision(), unwanted(call)));
@@ -59,9 +59,7 @@ public final class HashService {
                 .build();
     }
 
-    /**
-     * Of a whole backend, of whatever kind, only the keys' part can be compared with anything; so that is what it is.
-     */
+    /** Hashes only the keys, because no other part of a backend is comparable between backend types. */
     private void hash(Call call, Caller caller, ByteBuffer message) {
         Decoding.parse(() -> HashRequest.parseFrom(message));
         onReader(

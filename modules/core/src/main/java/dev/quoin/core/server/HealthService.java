@@ -14,8 +14,8 @@ import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 
 /**
- * gRPC's health checking: the server as a whole, which has the empty name, serves as long as it answers. So does a
- * service that only a Quoin has, by which tools tell it from an etcd.
+ * The gRPC health service. The whole server, which has the empty name, is always SERVING. So is the service
+ * {@code quoin}, which tools use to distinguish Quoin from etcd.
  */
 public final class HealthService {
     private static final String QUOIN = "quoin";
@@ -48,7 +48,7 @@ public final class HealthService {
         return service.isEmpty() || service.equals(QUOIN);
     }
 
-    /** Tells the state once; it does not change as long as the stream can be served. */
+    /** Sends the status once, because it cannot change while the stream is served. */
     private static final class Watch implements CallListener {
         private final Call call;
 

@@ -16,9 +16,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts requests by the beginning of their keys: up to the second slash behind the first character, which tells the
- * kinds of a Kubernetes cluster apart. A transaction counts for the key that it compares first. Safe for use by any
- * thread.
+ * Counts requests by key prefix. A prefix ends at the second slash after the first character, which separates the
+ * resource types of Kubernetes. A transaction counts for the key of its first comparison. Thread-safe.
  */
 public final class KeyPrefixes {
     private static final int MAX_PREFIXES = 1024;
@@ -32,7 +31,7 @@ public final class KeyPrefixes {
         this.shown = shown;
     }
 
-    /** What was asked for keys with one beginning. */
+    /** The counters of one prefix. */
     public static final class Count {
         private final String prefix;
         private final LongAdder requests = new LongAdder();
@@ -42,17 +41,17 @@ public final class KeyPrefixes {
             this.prefix = prefix;
         }
 
-        /** The beginning of the keys. */
+        /** Returns the prefix. */
         public String prefix() {
             return prefix;
         }
 
-        /** How many requests. */
+        /** Returns the number of requests. */
         public long requests() {
             return requests.sum();
         }
 
-        /** The size of requests and answers. */
+        /** Returns the total size of requests and responses in bytes. */
         public long bytes() {
             return bytes.sum();
         }
@@ -63,7 +62,7 @@ public final class KeyPrefixes {
         }
     }
 
-    /** Those with the most requests. */
+    /** Returns the prefixes with the most requests. */
     public List<Count> busiest() {
         // Each counter is read once, because a sort fails if its keys change meanwhile.
         return counts.values().stream()
@@ -74,7 +73,7 @@ public final class KeyPrefixes {
                 .toList();
     }
 
-    /** Where a request counts; null for one without a key. */
+    /** Returns the counters for a request, or null if it has no key or counting is disabled. */
     @Nullable
     Count of(EtcdMethods method, ByteBuffer request) {
         if (shown == 0) {
@@ -83,7 +82,7 @@ public final class KeyPrefixes {
         try {
             return find(method, request);
         } catch (WireException e) {
-            // The handler says what is wrong with it.
+            // The handler reports the malformed request.
             return null;
         }
     }

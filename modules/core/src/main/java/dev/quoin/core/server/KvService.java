@@ -28,9 +28,7 @@ import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 
-/**
- * The KV service: what can be refused is refused here, on the event loop; then a request goes to the log or to a view.
- */
+/** The KV service. Validates requests on the event loop, then proposes writes and serves reads from a view. */
 public final class KvService {
     private static final String READ_BARRIER = "read-barrier";
 

@@ -12,28 +12,32 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream between its transport and its handler that can be ended from here. A call is sent to and ended by one thread
- * at a time; as its handler's thread may be sending just when the leader is lost, both happen under a lock, which
- * nobody else ever waits for.
+ * A stream that can be closed when the leader is lost. Only one thread at a time may send on or close a call, and the
+ * handler's thread may be sending at that moment. Both operations therefore hold a lock, which is otherwise
+ * uncontended.
  */
 final class LeaderBoundCall extends ForwardedCall implements CallListener {
     private final Consumer<LeaderBoundCall> onEnd;
     private @Nullable CallListener handler;
     private boolean ended;
 
-    /** @param onEnd is told once, when it has ended in whatever way */
+    /**
+     * Wraps a call.
+     *
+     * @param onEnd called once when the stream ends for any reason
+     */
     LeaderBoundCall(Call call, Consumer<LeaderBoundCall> onEnd) {
         super(call);
         this.onEnd = onEnd;
     }
 
-    /** On the event loop. */
+    /** Opens the stream on a handler. Called on the event loop. */
     CallListener open(StreamHandler streams) {
         handler = streams.open(this);
         return this;
     }
 
-    /** Ends it; any thread. */
+    /** Closes the stream with a no-leader error. Any thread may call it. */
     void leaderLost() {
         call.loop().execute(() -> {
             CallListener told = handler;

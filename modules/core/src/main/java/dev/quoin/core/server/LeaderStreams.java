@@ -10,9 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The streams of clients that asked for a member which knows of a leader. They end once there has been none for three
- * election timeouts on end; a stream costs more to open again than a request costs to repeat, so one election is waited
- * for. Safe for use by any thread.
+ * The streams whose clients require a leader. They are closed after three consecutive election timeouts without one.
+ * The delay allows for an election, because reopening a stream costs more than retrying a request. Thread-safe.
  */
 public final class LeaderStreams {
     private static final int PATIENCE = 3;
@@ -21,12 +20,16 @@ public final class LeaderStreams {
     private final long electionNanos;
     private final Agent agent;
     private final Set<LeaderBoundCall> open = ConcurrentHashMap.newKeySet();
-    /** True while a look is planned. There is at most one. */
+    /** True while a leader check is scheduled. At most one is scheduled at a time. */
     private final AtomicBoolean looking = new AtomicBoolean();
 
     private int without;
 
-    /** @param agent looks once in every election timeout while a stream is open */
+    /**
+     * Creates an empty set of streams.
+     *
+     * @param agent checks for a leader once per election timeout while a stream is open
+     */
     public LeaderStreams(Agent agent, ConsensusNode consensus, long electionNanos) {
         this.consensus = consensus;
         this.electionNanos = electionNanos;

@@ -28,7 +28,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 
-/** The Lease service. Granting and revoking go through the log; time is the leader's. */
+/** The Lease service. Grants and revocations go through the log; the leader tracks expiry. */
 public final class LeaseService {
     private final Proposer proposer;
     private final Quota quota;
@@ -66,7 +66,7 @@ public final class LeaseService {
                 outcome -> Answers.send(call, outcome));
     }
 
-    /** A positive number; one that is taken already, which will hardly happen, is refused when it is applied. */
+    /** Returns a random positive ID. In the unlikely case of a collision, the grant fails when it is applied. */
     private long newId() {
         synchronized (random) {
             return random.nextLong(1, Long.MAX_VALUE);
@@ -132,13 +132,13 @@ public final class LeaseService {
     }
 
     /**
-     * A stream of renewals, answered one by one. The last answer may still be on its way from the leader when the
-     * client says that nothing follows.
+     * A keep-alive stream, whose renewals are processed one at a time. The last response may still be pending at the
+     * leader when the client half-closes.
      */
     private final class KeepAlives implements CallListener {
         private final Call call;
 
-        /** What keeps the stream open: the client, and renewals that have no answer. */
+        /** A reference count that keeps the stream open: one for the client and one per pending renewal. */
         private final AtomicInteger reasons = new AtomicInteger(1);
 
         KeepAlives(Call call) {

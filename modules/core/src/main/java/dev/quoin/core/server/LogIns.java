@@ -29,11 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs users in: the member that is asked checks the password, then the login goes through the log without it, so that
- * all members know the token. When users have changed in between, the password is checked once more.
+ * Authenticates users. The receiving member checks the password and then proposes the login without it, so that all
+ * members know the token. If the auth revision changes in between, the password is checked again.
  */
 public final class LogIns {
-    /** The text of etcd's answer to a login as a user without password; of all errors it has no code. */
+    /**
+     * etcd's message for a login as a user without a password. Unlike the other errors, it has no specific status code.
+     */
     static final String NO_PASSWORD_USER = "auth: authentication failed, password was given for no password user";
 
     private static final Logger LOG = LoggerFactory.getLogger(LogIns.class);
@@ -46,7 +48,7 @@ public final class LogIns {
     private final Passwords passwords;
     private final Proposer proposer;
 
-    /** With what checks passwords and makes tokens. */
+    /** Creates the login handler. */
     public LogIns(
             Store store,
             LinearizableReads reads,

@@ -3,8 +3,8 @@ package dev.quoin.core.server;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Chooses which lines of a kind are logged: in each second the first hundred, and then every hundredth, as in etcd. All
- * calls of an overloaded member are slow, and a line for each would add to the load. Safe for use by any thread.
+ * Samples log messages as etcd does: the first 100 in each second, then every 100th. On an overloaded member all calls
+ * are slow, and logging each one would add to the load. Thread-safe.
  */
 final class LogSampler {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);

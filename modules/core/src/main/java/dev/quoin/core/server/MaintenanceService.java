@@ -31,9 +31,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
-/** The Maintenance service, but for status and hashes: what an operator does to a member. */
+/** The Maintenance service, except for status and hashes. */
 public final class MaintenanceService {
-    /** At a time: each keeps a view of the store open for as long as its client takes to read it. */
+    /** The limit on concurrent snapshots. Each holds a view of the store until its client has read it. */
     private static final int MOST_SNAPSHOTS = 16;
 
     private final LocalState state;
@@ -43,7 +43,11 @@ public final class MaintenanceService {
     private final FullScanTimes times;
     private final Semaphore snapshots = new Semaphore(MOST_SNAPSHOTS);
 
-    /** @param readers send snapshots */
+    /**
+     * Creates the service.
+     *
+     * @param readers the threads that send snapshots
+     */
     public MaintenanceService(LocalState state, Readers readers, WritePath writes, FullScanTimes times) {
         this.state = state;
         this.readers = readers;
@@ -54,8 +58,8 @@ public final class MaintenanceService {
 
     public void register(
             ApiMethods methods, Compactor compactor, Defragmenter defragmenter, Upkeep upkeep, LeaderMoves moves) {
-        // It waits for compactions that were asked for before, because their space is given back too. As in etcd, the
-        // answer has no header.
+        // Defragment waits for earlier compactions, so that their space is reclaimed too. As in etcd, the response has
+        // no header.
         methods.unary(
                 EtcdMethods.MAINTENANCE_DEFRAGMENT,
                 (call, caller, request) -> compactor.whenRemoved(
@@ -81,7 +85,7 @@ public final class MaintenanceService {
         MoveLeaderRequest request = Decoding.parse(() -> MoveLeaderRequest.parseFrom(message));
         moves.move(request.getTargetID(), error -> {
             if (error == null) {
-                // As in etcd, without a header.
+                // As in etcd, the response has no header.
                 Answers.send(call, MoveLeaderResponse.getDefaultInstance());
             } else {
                 Answers.fail(call, error);
@@ -90,8 +94,7 @@ public final class MaintenanceService {
     }
 
     /**
-     * Who lifts an alarm is answered once this member has looked at its space again, so that the next put is judged by
-     * it.
+     * Handles an alarm request. A change is acknowledged after the quota is rechecked, so the next put sees the result.
      */
     private void alarm(Call call, Caller caller, ByteBuffer message, Upkeep upkeep) {
         AlarmRequest request = Decoding.parse(() -> AlarmRequest.parseFrom(message.duplicate()));

@@ -6,11 +6,11 @@ import dev.quoin.core.membership.ChangeQueue;
 import dev.quoin.core.membership.QuorumGuard;
 
 /**
- * The parts that a change of members needs.
+ * The components needed for a membership change.
  *
- * @param consensus tells who leads, and how far the others are
- * @param guard refuses a change after which the cluster could not go on
- * @param changes has it made
- * @param rules say how it is written
+ * @param consensus reports the leader and the followers' progress
+ * @param guard rejects changes that would endanger the quorum
+ * @param changes submits the change
+ * @param rules determine how the change is encoded
  */
 public record MemberControl(ConsensusNode consensus, QuorumGuard guard, ChangeQueue changes, StateRules rules) {}

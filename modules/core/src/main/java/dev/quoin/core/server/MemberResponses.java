@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Responses that list the members. As in etcd, their headers name no revision. */
+/** Builds responses that list the members. As in etcd, their headers have no revision. */
 final class MemberResponses {
     private final LocalState state;
 
@@ -31,7 +31,7 @@ final class MemberResponses {
         }
     }
 
-    /** Sends the error, or where there is none, a response with the members as they are. */
+    /** Sends the error if there is one, and otherwise a response with the current members. */
     void send(Call call, @Nullable EtcdError error, Function<List<Member>, MessageLite> response) {
         if (error != null) {
             Answers.fail(call, error);

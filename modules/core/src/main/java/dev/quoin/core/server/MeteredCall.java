@@ -23,10 +23,10 @@ final class MeteredCall extends ForwardedCall {
     private boolean ended;
 
     /**
-     * A call that begins now.
+     * Starts metering a call.
      *
-     * @param prefix where it counts, too
-     * @param observer who follows it; null when nobody does
+     * @param prefix the counters of its key prefix, or null
+     * @param observer its observer, or null
      */
     MeteredCall(
             Call call,
@@ -44,7 +44,7 @@ final class MeteredCall extends ForwardedCall {
         this.begun = meters.clock.nanoTime();
     }
 
-    /** Who follows it, or null. */
+    /** Returns the call's observer, or null. */
     @Nullable
     CallObserver observer() {
         return observer;
@@ -62,7 +62,7 @@ final class MeteredCall extends ForwardedCall {
         super.send(parts);
     }
 
-    /** One message, which may come in pieces. */
+    /** Counts the bytes of the response, which may be sent in chunks. */
     private void sent(int bytes) {
         responseBytes += bytes;
     }
@@ -75,7 +75,7 @@ final class MeteredCall extends ForwardedCall {
         return bytes;
     }
 
-    /** Counted before the answer leaves, so that who has it finds it counted. */
+    /** Updates the metrics before closing the call, so a client that has the response also sees it counted. */
     @Override
     public void close(StatusCode code, String message) {
         if (!ended) {
@@ -98,7 +98,10 @@ final class MeteredCall extends ForwardedCall {
         super.close(code, message);
     }
 
-    /** A client that has given up is not told what came of its call; nobody tells the handler of that. */
+    /**
+     * Returns the status that the client saw. A client that cancelled or timed out never receives the handler's status,
+     * and the handler is not notified.
+     */
     private StatusCode outcome(StatusCode code) {
         if (!call.isCancelled()) {
             return code;

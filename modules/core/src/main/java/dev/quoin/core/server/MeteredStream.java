@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** A stream whose messages are counted, and its end; somebody may follow it. */
+/** A stream whose messages and outcome are counted. It may have an observer. */
 final class MeteredStream extends ForwardedCall {
     private final ApiMeters meters;
     private final MethodMeter meter;
@@ -71,7 +71,7 @@ final class MeteredStream extends ForwardedCall {
         }
     }
 
-    /** A listener that counts what comes, and the end from outside. */
+    /** Wraps a listener to count incoming messages and cancellation. */
     CallListener listening(CallListener listener) {
         return new CallListener() {
             @Override

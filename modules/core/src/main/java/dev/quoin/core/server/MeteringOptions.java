@@ -3,14 +3,14 @@ package dev.quoin.core.server;
 import java.time.Duration;
 
 /**
- * What is measured and logged of requests.
+ * Options for request metrics and slow-request logging.
  *
- * @param slowApply a request whose carrying out takes longer is logged
- * @param slowUnary a call that takes longer from request to answer is logged; zero for none
- * @param keyPrefixes how many of the busiest prefixes of keys are told
+ * @param slowApply a request that takes longer to apply is logged
+ * @param slowUnary a unary call that takes longer is logged; zero disables this
+ * @param keyPrefixes the number of busiest key prefixes to report
  */
 public record MeteringOptions(Duration slowApply, Duration slowUnary, int keyPrefixes) {
-    /** etcd's. */
+    /** etcd's defaults. */
     public static final MeteringOptions DEFAULT =
             new MeteringOptions(Duration.ofMillis(100), Duration.ofMillis(300), 0);
 }

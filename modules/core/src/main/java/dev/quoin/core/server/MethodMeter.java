@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures of one method, under the names and labels of gRPC's usual metrics. There are a thousand series, so they
- * are made when somebody looks for them, and a starting node has no work with them. Safe for use by any thread.
+ * The metrics of one method, with the standard gRPC names and labels. All methods together have about 1,000 series, so
+ * they are registered at the first scrape to keep startup fast. Thread-safe.
  */
 final class MethodMeter {
     private static final StatusCode[] CODES = StatusCode.values();
@@ -24,7 +24,7 @@ final class MethodMeter {
     private final LongAdder[] handled = new LongAdder[CODES.length];
     private volatile @Nullable Durations durations;
 
-    /** How long calls take: all of them, and by success those that etcd measures so. */
+    /** The latency histograms: gRPC's for all calls, and etcd's for successful and failed calls. */
     private record Durations(Meters.Histogram all, Meters.Histogram successes, Meters.Histogram failures) {}
 
     MethodMeter(Meters meters, EtcdMethods method) {
@@ -36,8 +36,7 @@ final class MethodMeter {
     }
 
     /**
-     * Shows everything that is counted, also what never happened: an alert must see the increase from nothing to the
-     * first failure.
+     * Registers all counters, including those still at zero, so that an alert sees the increase at the first failure.
      */
     void show() {
         Label[] labels = labels();
@@ -82,7 +81,7 @@ final class MethodMeter {
         };
     }
 
-    /** As Go names it: {@code DeadlineExceeded}. */
+    /** Returns Go's name for a status code, such as {@code DeadlineExceeded}. */
     private static String name(StatusCode code) {
         return switch (code) {
             case OK -> "OK";
@@ -91,7 +90,7 @@ final class MethodMeter {
         };
     }
 
-    /** With the first call. Two threads may both make them, and then get the same ones. */
+    /** Creates the histograms at the first call. A race is harmless, because both threads get the same histograms. */
     private Durations begunDurations() {
         Durations made = new Durations(
                 meters.histogram(
@@ -121,12 +120,12 @@ final class MethodMeter {
         started.increment();
     }
 
-    /** A message of a stream has come. */
+    /** Counts a message received on a stream. */
     void received() {
         received.increment();
     }
 
-    /** A message of a stream leaves. */
+    /** Counts a message sent on a stream. */
     void sent() {
         sent.increment();
     }

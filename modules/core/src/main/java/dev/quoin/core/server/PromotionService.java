@@ -28,7 +28,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The method MemberPromote of the Cluster service. The leader judges, because it knows how far a learner is. */
+/** The MemberPromote method of the Cluster service. The leader decides, because it knows the learner's progress. */
 public final class PromotionService {
     private static final String PROMOTE = "member-promote";
 
@@ -45,7 +45,7 @@ public final class PromotionService {
         this.control = control;
         this.leader = new OnLeader(leader, () -> control.consensus().status().leader());
         this.responses = new MemberResponses(state);
-        // Gauges to the library, which would have counters end in _total.
+        // Registered as gauges, because the library requires counter names to end in _total.
         meters.gauge(
                 "etcd_server_learner_promote_successes",
                 "The total number of successful learner promotions while this member is leader.",
@@ -73,7 +73,7 @@ public final class PromotionService {
                 verdict -> promoted(call, verdict));
     }
 
-    /** The answer lists the members as they are after it. */
+    /** Responds to the client. A read barrier ensures that the member list includes the promotion. */
     private void promoted(Call call, byte[] verdict) {
         EtcdError error = LeaderVerdict.error(verdict);
         if (error != null) {
@@ -98,7 +98,7 @@ public final class PromotionService {
         promote(id, answer);
     }
 
-    /** Promotes here, on the leader; gives a verdict. */
+    /** Promotes a learner on the leader and reports the verdict. */
     private void promote(long id, Completion<byte[]> verdict) {
         try {
             control.guard().mayPromote(responses.members(), control.consensus().status(), id);

@@ -21,12 +21,16 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** gRPC's server reflection: tools learn from it which services there are, and what their messages look like. */
+/** The gRPC server reflection service, from which tools discover the services and their message types. */
 public final class ReflectionService {
     private final ApiMethods methods;
     private volatile @Nullable ApiSchema schema;
 
-    /** @param methods what is served, once all is registered */
+    /**
+     * Creates the service.
+     *
+     * @param methods the served methods; read only after all are registered
+     */
     public ReflectionService(ApiMethods methods) {
         this.methods = methods;
     }
@@ -97,7 +101,7 @@ public final class ReflectionService {
         }
     }
 
-    /** There are none, of any message. */
+    /** Returns an empty list, because no message has extensions. */
     private ServerReflectionResponse extensions(ServerReflectionResponse.Builder answer, String type) {
         FileDescriptor file = schema().declaring(type);
         return file == null

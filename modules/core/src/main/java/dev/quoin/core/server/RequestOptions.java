@@ -3,22 +3,21 @@ package dev.quoin.core.server;
 import java.time.Duration;
 
 /**
- * The bounds of requests.
+ * Limits on requests.
  *
- * @param timeout how long a request may be on its way through the log
- * @param maxBytes the largest request
- * @param maxTxnOps how many operations a transaction may have
- * @param readerThreads how many threads serve long reads
- * @param heapBytes what requests may take on the heap while there is no leader, and half as much answers that have to
- *     be put together there
+ * @param timeout how long a request may take to go through the log
+ * @param maxBytes the maximum request size
+ * @param maxTxnOps the maximum number of operations in a transaction
+ * @param readerThreads the number of threads for long reads
+ * @param heapBytes the heap budget for requests that wait for a leader; responses built on the heap get half as much
  */
 public record RequestOptions(Duration timeout, int maxBytes, int maxTxnOps, int readerThreads, long heapBytes) {
     private static final long HEAP_BYTES = 64 << 20;
 
-    /** etcd's. */
+    /** etcd's defaults. */
     public static final RequestOptions DEFAULT = new RequestOptions(Duration.ofSeconds(7), 1_572_864, 128, 2);
 
-    /** With the usual heap. */
+    /** Creates options with the default heap budget. */
     public RequestOptions(Duration timeout, int maxBytes, int maxTxnOps, int readerThreads) {
         this(timeout, maxBytes, maxTxnOps, readerThreads, HEAP_BYTES);
     }

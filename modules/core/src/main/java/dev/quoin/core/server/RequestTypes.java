@@ -4,7 +4,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What etcd's metrics call the requests whose duration it measures. */
+/** The request type labels of etcd's request duration metric. */
 final class RequestTypes {
     private RequestTypes() {}
 
@@ -21,7 +21,7 @@ final class RequestTypes {
         };
     }
 
-    /** Such as {@code DeadlineExceeded}. */
+    /** Converts a constant's name to camel case, such as {@code DeadlineExceeded}. */
     static String camelCase(String constant) {
         StringBuilder name = new StringBuilder();
         for (String word : constant.split("_")) {

@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** etcd's page {@code /members/hashkv} of the port of members, by which an etcd that leads compares this member. */
+/**
+ * etcd's {@code /members/hashkv} endpoint on the peer port, which an etcd leader uses to compare this member's hash.
+ */
 public final class RevisionHashPage implements PageHandler {
     private static final String CLUSTER = "X-Etcd-Cluster-ID";
     private static final int MAX_BODY = 4096;
@@ -35,8 +37,11 @@ public final class RevisionHashPage implements PageHandler {
     private final long timeoutNanos;
 
     /**
-     * @param readers compute the hash, which reads the whole store
-     * @param timeout after which an etcd gives a request up. It asks again, so work for such requests would pile up
+     * Creates the endpoint.
+     *
+     * @param readers compute the hash, which scans the whole store
+     * @param timeout the time after which etcd abandons a request and retries; hashing stops then, or work would pile
+     *     up
      */
     public RevisionHashPage(
             Store store, Readers readers, HashCache hashes, long clusterId, Clock clock, Duration timeout) {
@@ -97,7 +102,7 @@ public final class RevisionHashPage implements PageHandler {
         } catch (KeyHash.Interrupted e) {
             return Page.error(500, (readers.isClosing() ? EtcdError.STOPPED : EtcdError.TIMEOUT).text());
         } catch (RequestException e) {
-            // An etcd knows by these words what to make of it.
+            // etcd recognizes the error by this text.
             return Page.error(400, e.error().text().replace("etcdserver: ", ""));
         } catch (RuntimeException e) {
             return Page.error(500, String.valueOf(e.getMessage()));

@@ -12,12 +12,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of {@code Maintenance.Snapshot}: a backup in pieces of at most 32 KiB as etcd sends them, the last one its
- * checksum. The backup begins with the first piece, on a reader thread, because that sweeps the store.
+ * The response stream of {@code Maintenance.Snapshot}. As in etcd, the backup is sent in chunks of at most 32 KiB, and
+ * the last chunk is the checksum. Starting a backup scans the store, so it happens with the first chunk, on a reader
+ * thread.
  */
 final class SnapshotPieces implements PacedStream.Pieces {
     private static final int PIECE = 32 << 10;
-    /** How many pieces are sent before the thread is given to others. */
+    /** The number of chunks sent before the thread yields to other tasks. */
     private static final int BURST = 32;
 
     private final Call call;
@@ -30,8 +31,10 @@ final class SnapshotPieces implements PacedStream.Pieces {
     private long left;
 
     /**
-     * @param sentAll is run once all was sent
-     * @param ended is run at the end, whether all was sent or not
+     * Creates the stream.
+     *
+     * @param sentAll runs after the last chunk has been sent
+     * @param ended runs when the stream ends, whether or not it is complete
      */
     SnapshotPieces(Call call, Store store, Runnable sentAll, Runnable ended) {
         this.ended = ended;
@@ -50,7 +53,7 @@ final class SnapshotPieces implements PacedStream.Pieces {
                 return true;
             }
             left -= piece.remaining();
-            // The checksum is not counted, so that the last piece of the database says 0, and the checksum too.
+            // Remaining bytes exclude the checksum, so both the last database chunk and the checksum report 0.
             send(piece, Math.max(0, left - Backup.TRAILER));
         }
         return false;

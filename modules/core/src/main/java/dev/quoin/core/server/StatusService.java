@@ -21,9 +21,9 @@ import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.StatusResponse;
 import java.nio.ByteBuffer;
 
-/** The method Status of the Maintenance service. */
+/** The Status method of the Maintenance service. */
 public final class StatusService {
-    /** A store without keys is told to use a page, because an answer with 0 would lack the field. */
+    /** The minimum reported size in use, one page. A value of 0 would omit the field from the response. */
     private static final long EMPTY_BYTES = 4096;
 
     private final Store store;
@@ -68,7 +68,7 @@ public final class StatusService {
             response.addErrors(EtcdError.NO_LEADER.text());
         }
         for (AlarmMember alarm : Alarms.list(view.backend(), AlarmType.NONE)) {
-            // As etcd writes the message: without an id that is 0.
+            // As in etcd's text format, an ID of 0 is omitted.
             String member =
                     alarm.getMemberID() == 0 ? "" : "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " ";
             response.addErrors(member + "alarm:" + name(alarm));
@@ -76,7 +76,7 @@ public final class StatusService {
         Answers.send(call, response.build());
     }
 
-    /** An alarm that only a newer server knows has no name but its number. */
+    /** Returns an alarm's name, or its number if only a newer server knows it. */
     private static String name(AlarmMember alarm) {
         return alarm.getAlarm() == AlarmType.UNRECOGNIZED
                 ? Integer.toString(alarm.getAlarmValue())

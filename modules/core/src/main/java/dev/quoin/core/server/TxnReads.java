@@ -16,7 +16,7 @@ import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
 
-/** Answers transactions that change nothing, from a view and without the log. */
+/** Serves read-only transactions from a view, without going through the log. */
 public final class TxnReads {
     private final LoopViews views;
     private final ResponseHeaders headers;
@@ -24,7 +24,11 @@ public final class TxnReads {
     private final Readers readers;
     private final HeapBudget heap;
 
-    /** @param heap for answers, while they are put together */
+    /**
+     * Creates the handler.
+     *
+     * @param heap the budget for responses while they are built
+     */
     public TxnReads(LocalState state, Authorizer authorizer, Readers readers, HeapBudget heap) {
         this.readers = readers;
         this.views = state.views();

@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
 @FunctionalInterface
 public interface UnaryMethod {
     /**
-     * Serves one call, on its event loop; the answer may come later.
+     * Serves one call on its event loop. The response may be sent later.
      *
-     * @param request valid until this returns
+     * @param request valid until this method returns
      */
     void handle(Call call, Caller caller, ByteBuffer request);
 }

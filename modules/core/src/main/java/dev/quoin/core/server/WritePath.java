@@ -4,10 +4,10 @@ import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.upkeep.Quota;
 
 /**
- * The stations of a request that changes something, in their order.
+ * The stages of a write request, in order.
  *
- * @param quota refuses what the store has no space for
- * @param authorizer refuses what the user may not do
- * @param proposer takes the request into the log
+ * @param quota rejects requests for which the store has no space
+ * @param authorizer rejects requests that the user may not make
+ * @param proposer appends the request to the log
  */
 public record WritePath(Quota quota, Authorizer authorizer, Proposer proposer) {}

@@ -1,7 +1,4 @@
-/**
- * The server: the methods of the API, the way of a request from a transport to the log and back, and the node that
- * holds it all.
- */
+/** The API's services, and the path of a request from a transport to the log and back. */
 @NullMarked
 package dev.quoin.core.server;
 

@@ -9,21 +9,22 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Shows the version of the cluster, which beside earlier etcds is not that of this member. For one thread at a time.
+ * Exports the cluster version, which is below this member's in a cluster with older etcd members. Used by one thread at
+ * a time.
  */
 public final class VersionGauge {
     private final Meters meters;
     private final Store store;
     private final Set<String> shown = new HashSet<>();
 
-    /** Begins with a series for the member's own version. */
+    /** Creates the gauge with a series for the member's own version. */
     public VersionGauge(Meters meters, Store store, String own) {
         this.meters = meters;
         this.store = store;
         show(own);
     }
 
-    /** Makes sure of a series that is 1 while the cluster has this version. */
+    /** Registers, if necessary, a series that is 1 while the cluster has this version. */
     void show(String version) {
         String minor = minor(version);
         if (shown.add(minor)) {

@@ -26,19 +26,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where this member leads, it keeps the version of the cluster at what all members serve, as etcd's leader does, and
- * has the state machine take up its newest rules once all members understand them. Where an etcd leads, which knows
- * nothing of those rules, the first of the Quoins proposes them. Lives on an agent.
+ * Maintains the cluster version. As in etcd, the leader sets it to the version that all members serve. The leader also
+ * switches the state machine to the newest rules after all members support them. An etcd leader does not know these
+ * rules, so then the Quoin member with the lowest ID proposes them. Confined to one agent.
  */
 public final class VersionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(VersionMonitor.class);
     private static final long SECOND = 1_000_000_000L;
     private static final long EVERY = 4 * SECOND;
-    /** While the cluster has no version. */
+    /** The tick interval while the cluster has no version. */
     private static final long SOON = SECOND / 20;
-    /** While it has no leader either: a new member serves nobody before both are there. */
+    /** The tick interval while it has no leader either. A new member cannot serve clients until it has both. */
     private static final long AT_ONCE = SECOND / 500;
-    /** Questions and proposals are given up before. */
+    /** The maximum wait for RPCs or a proposal. Both time out earlier. */
     private static final long PATIENCE = 30 * SECOND;
 
     private final Agent agent;
@@ -50,13 +50,13 @@ public final class VersionMonitor {
     private final StateRules rules;
     private final MemberInfo info;
     private final VersionGauge gauge;
-    /** Until then an answer is waited for. */
+    /** No new round starts before this time, because a response is pending. */
     private long busyUntil;
 
     private long begun;
     private String toldDowngrade = "";
 
-    /** Asks members, and proposes what they have in common. */
+    /** Creates a monitor that is not yet started. */
     public VersionMonitor(
             MemberContext context,
             PeerTransport peers,
@@ -75,7 +75,7 @@ public final class VersionMonitor {
         this.gauge = gauge;
     }
 
-    /** Begins to look. */
+    /** Starts the periodic check. */
     public void start() {
         agent.offer(() -> {
             begun = clock.nanoTime();
@@ -85,10 +85,10 @@ public final class VersionMonitor {
     }
 
     /**
-     * The state's part in a decision.
+     * The stored version state.
      *
-     * @param version of the cluster, null for a new one
-     * @param downgrade to which version, or null
+     * @param version the cluster version, or null for a new cluster
+     * @param downgrade the downgrade target, or null
      */
     private record Agreed(
             @Nullable String version, @Nullable String downgrade) {}
@@ -119,7 +119,7 @@ public final class VersionMonitor {
         }
     }
 
-    /** A Quoin is no earlier etcd, so it has to leave before such a downgrade can end. */
+    /** Warns of a downgrade. Quoin cannot be downgraded, so this member must leave before the downgrade can finish. */
     private void tellOfDowngrade(@Nullable String target) {
         String news = target == null ? "" : target;
         if (!news.equals(toldDowngrade)) {
@@ -152,8 +152,8 @@ public final class VersionMonitor {
     }
 
     /**
-     * Whether the version may be told again. An etcd that serves less, as one does on the way back from Quoin, would
-     * end itself.
+     * Returns true if the agreed version can safely be proposed again. An older etcd member, such as one that joined
+     * during a rollback from Quoin, would exit on it.
      */
     private static boolean bearsAgreed(@Nullable String agreed, @Nullable String lowest) {
         return lowest != null && (agreed == null || !ClusterVersion.isAbove(agreed, lowest));
@@ -170,7 +170,7 @@ public final class VersionMonitor {
         return version != null && version.etcd();
     }
 
-    /** One of the Quoins is enough. */
+    /** Returns true if this is the Quoin member with the lowest ID. One proposer is enough. */
     private boolean isFirst(Map<Long, MemberVersion> others) {
         return others.entrySet().stream()
                 .filter(other -> !other.getValue().etcd())

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Asks all other members once for their versions. Who is not reached at any of its URLs is left out. */
+/** Queries all other members once for their versions. Members that are unreachable at all their URLs are omitted. */
 final class VersionRound {
     private final PeerTransport peers;
     private final String ownVersion;
@@ -28,10 +28,10 @@ final class VersionRound {
     }
 
     /**
-     * Begins.
+     * Starts a round.
      *
-     * @param ownVersion of the API that this member serves, as all members do that do not know the question yet
-     * @param done gets what the members said, on any thread
+     * @param ownVersion this member's API version, which is assumed for early members that lack the RPC
+     * @param done receives the versions by member ID, on any thread
      */
     static void ask(
             PeerTransport peers,

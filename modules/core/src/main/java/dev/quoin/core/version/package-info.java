@@ -1,4 +1,4 @@
-/** What the whole cluster has in common: the version of the API, and the rules of the state machine. */
+/** Cluster-wide agreement on the API version and the state machine rules. */
 @NullMarked
 package dev.quoin.core.version;
 

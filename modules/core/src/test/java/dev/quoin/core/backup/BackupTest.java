@@ -23,13 +23,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A store that was written as etcd's snapshot and read back is the same store. */
+/** Tests that a store survives a round trip through etcd's snapshot format. */
 class BackupTest {
     @TempDir
     Path folder;
 
     @Test
-    void whatIsWrittenIsReadBack() throws Exception {
+    void restoredStoreEqualsOriginal() throws Exception {
         for (int seed = 0; seed < 40; seed++) {
             RandomStore made = new RandomStore(seed);
             made.change(9 + seed * 20);
@@ -82,7 +82,7 @@ class BackupTest {
                 .as(seed)
                 .isEqualTo(before.backend().appliedIndex());
         for (Table table : Tables.ALL) {
-            // Blocks of keys are cut anew, and a row need not name a version that a compaction removed.
+            // Key blocks are split differently, and a log row need not refer to a compacted version.
             if (table != Tables.COUNT && !(compacted && table == Tables.LOG)) {
                 assertThat(rows(after, table)).as("%s %s", seed, table.name()).isEqualTo(rows(before, table));
             }
@@ -113,7 +113,7 @@ class BackupTest {
         return found;
     }
 
-    /** The hash of a file is that of the store that wrote it, and of the one that read it. */
+    /** Checks that the file, the original store and the restored store have the same hashes. */
     private static void hashes(Store before, Path file, String seed) throws IOException {
         Store after = restored(file);
         try (StoreView here = before.openView();

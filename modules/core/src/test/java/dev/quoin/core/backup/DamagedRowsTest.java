@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A row that is not as etcd writes it is told in one line with file, bucket and row. */
+/** Tests that an invalid row is reported in one line that names the file, the bucket and the row. */
 class DamagedRowsTest {
     @TempDir
     Path folder;
@@ -70,31 +70,31 @@ class DamagedRowsTest {
     }
 
     @Test
-    void keysThatAreNoRevisions() throws IOException {
+    void rejectsMalformedRevisionKey() throws IOException {
         keys.put("short".getBytes(UTF_8), record("a", 2));
         refused("bucket key, row 73686f7274: a key of 5 bytes is no revision");
     }
 
     @Test
-    void valuesThatAreNoKeyValues() throws IOException {
+    void rejectsMalformedKeyValue() throws IOException {
         keys.put(revision(2), new byte[] {1, 2, 3});
         refused("bucket key, row 2_0: the KeyValue has an empty key");
     }
 
     @Test
-    void valuesOfAnotherRevision() throws IOException {
+    void rejectsKeyValueWithWrongRevision() throws IOException {
         keys.put(revision(2), record("a", 3));
         refused("bucket key, row 2_0: the KeyValue is of revision 3, expected 2");
     }
 
     @Test
-    void deletionsWithoutAKey() throws IOException {
+    void rejectsTombstoneWithoutKey() throws IOException {
         keys.put(new RevisionKey(2, 0, true).encode(), Keys.EMPTY);
         refused("bucket key, row 2_0: the deletion names no key");
     }
 
     @Test
-    void leasesUnderAnotherId() throws IOException {
+    void rejectsLeaseWithWrongId() throws IOException {
         SmallBucket leases = new SmallBucket(EtcdBuckets.LEASE).put(Keys.ofLong(7), new byte[] {8, 6, 16, 60});
         refused("bucket lease, row 0000000000000007: lease says that it is 6, expected 7", leases);
         refused(
@@ -103,7 +103,7 @@ class DamagedRowsTest {
     }
 
     @Test
-    void membersThatAreNoJson() throws IOException {
+    void rejectsMalformedMember() throws IOException {
         SmallBucket members = new SmallBucket(EtcdBuckets.MEMBERS);
         refused(
                 "bucket members, row f00d: member cannot be read",
@@ -117,7 +117,7 @@ class DamagedRowsTest {
     }
 
     @Test
-    void usersUnderAnotherName() throws IOException {
+    void rejectsUserWithWrongName() throws IOException {
         User user = User.newBuilder().setName(ByteString.copyFromUtf8("eve")).build();
         refused(
                 "bucket authUsers, row root: says that its name is another",
@@ -125,7 +125,7 @@ class DamagedRowsTest {
     }
 
     @Test
-    void singleValues() throws IOException {
+    void rejectsMalformedClusterVersionAndAlarm() throws IOException {
         refused(
                 "bucket cluster, row clusterVersion: is no version",
                 new SmallBucket(EtcdBuckets.CLUSTER).put(EtcdBuckets.CLUSTER_VERSION, "x".getBytes(UTF_8)));
@@ -135,13 +135,13 @@ class DamagedRowsTest {
     }
 
     @Test
-    void aConfigurationThatIsNoJson() throws IOException {
+    void rejectsMalformedConfState() throws IOException {
         meta.put(EtcdBuckets.CONF_STATE, "[]".getBytes(UTF_8));
         refused("bucket meta, row confState: confState cannot be read");
     }
 
     @Test
-    void aRevisionOfTheWrongSize() throws IOException {
+    void rejectsCompactRevisionOfWrongSize() throws IOException {
         meta.put(EtcdBuckets.SCHEDULED_COMPACT, new byte[3]);
         refused("bucket meta, row scheduledCompactRev: has 3 bytes, expected 17");
     }

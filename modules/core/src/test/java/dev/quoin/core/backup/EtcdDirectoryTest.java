@@ -33,7 +33,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Directories whose log does not begin at its first entry: exported ones, and those of members that caught up. */
+/**
+ * Tests directories whose log does not start at index 1: exported ones, and those of members that received a snapshot.
+ */
 class EtcdDirectoryTest {
     private static final int OWN = 20;
     private static final int RECEIVED = 100;
@@ -55,7 +57,11 @@ class EtcdDirectoryTest {
         database(file, entries, 0);
     }
 
-    /** @param life of the directory that was exported, 0 for one of etcd */
+    /**
+     * Writes a database.
+     *
+     * @param life the ID of the exported directory, or 0 for an etcd directory
+     */
     private static void database(Path file, int entries, long life) throws IOException {
         RandomStore made = new RandomStore(entries);
         made.change(entries - 1);
@@ -96,7 +102,7 @@ class EtcdDirectoryTest {
         return HardState.newBuilder().setCommit(index).setTerm(term).build();
     }
 
-    /** Where the state stands, and the entries behind it. */
+    /** Returns the term and index of the imported state, followed by those of the later entries. */
     private List<String> begins() throws IOException {
         try (EtcdDirectory etcd = EtcdDirectory.open(folder, null)) {
             LogSeed seed = Restored.takeOver(etcd, RandomStore.backend(), bytes -> {});
@@ -108,9 +114,9 @@ class EtcdDirectoryTest {
         }
     }
 
-    /** As an exported directory is: the log holds only what the database does not. */
+    /** As in an exported directory, the log holds only entries that the database has not applied. */
     @Test
-    void aLogThatGoesOnFromTheDatabase() throws IOException {
+    void importsLogThatStartsAtDatabaseIndex() throws IOException {
         database(snap.resolve("db"), OWN);
         try (EtcdWalWriter log = log()) {
             log.snapshot(snapshot(OWN, 3));
@@ -120,7 +126,7 @@ class EtcdDirectoryTest {
     }
 
     @Test
-    void entriesBehindTheDatabase() throws IOException {
+    void importsEntriesAfterDatabaseIndex() throws IOException {
         database(snap.resolve("db"), OWN);
         try (EtcdWalWriter log = log()) {
             log.snapshot(snapshot(OWN, 3));
@@ -144,9 +150,9 @@ class EtcdDirectoryTest {
         assertThat(begins()).containsExactly("3:20");
     }
 
-    /** Stopped after the state had arrived and before it took the place of the member's own. */
+    /** The member stopped after it received a snapshot and before the snapshot replaced its database. */
     @Test
-    void aMemberThatTookOverTheStateOfAnother() throws IOException {
+    void usesReceivedSnapshotThatIsCommitted() throws IOException {
         database(snap.resolve("db"), OWN);
         database(snap.resolve("%016x.snap.db".formatted(RECEIVED)), RECEIVED);
         try (EtcdWalWriter log = log()) {
@@ -159,9 +165,9 @@ class EtcdDirectoryTest {
         assertThat(begins()).containsExactly("5:100", "5:101");
     }
 
-    /** As etcd, the member goes on from its own state when nothing says yet that the other one counts. */
+    /** As in etcd, the member continues from its own database if the log does not show the snapshot as committed. */
     @Test
-    void aMemberThatHadOnlyReceivedTheStateOfAnother() throws IOException {
+    void ignoresReceivedSnapshotThatIsNotCommitted() throws IOException {
         database(snap.resolve("db"), OWN);
         database(snap.resolve("%016x.snap.db".formatted(RECEIVED)), RECEIVED);
         try (EtcdWalWriter log = log()) {
@@ -173,7 +179,7 @@ class EtcdDirectoryTest {
     }
 
     @Test
-    void aReceivedStateThatIsGone() throws IOException {
+    void failsIfReceivedSnapshotIsMissing() throws IOException {
         database(snap.resolve("db"), OWN);
         try (EtcdWalWriter log = log()) {
             entries(log, 1, OWN, 3);
@@ -185,7 +191,7 @@ class EtcdDirectoryTest {
                 .hasMessageContaining("has applied entries up to 20, expected 100 as the log says");
     }
 
-    /** What the member tells of itself in the only entry behind the database, and what the store knows of it. */
+    /** Returns the member's directory ID in the store, and in the only entry after the database's index. */
     private List<Long> lives(long told) throws IOException {
         ClusterMemberAttrSetRequest request =
                 ClusterMemberAttrSetRequest.newBuilder().setMemberID(MEMBER).build();
@@ -214,22 +220,22 @@ class EtcdDirectoryTest {
         }
     }
 
-    /** Other members know a member by its directory, also after an etcd has served it and told its name. */
+    /** Peers identify a member by its directory ID, even after etcd has run on the directory and published its name. */
     @Test
-    void anExportedMemberIsKnownWhenItComesBack() throws IOException {
+    void reimportedMemberKeepsDirectoryId() throws IOException {
         database(snap.resolve("db"), OWN, 77);
         assertThat(lives(0)).containsExactly(77L, 77L);
     }
 
     @Test
-    void aDirectoryWithoutItsLifeIsANewOne() throws IOException {
+    void treatsDirectoryWithoutIdAsNew() throws IOException {
         database(snap.resolve("db"), OWN);
         assertThat(lives(55)).containsExactly(0L, 0L);
     }
 
-    /** A state that the member made itself lies in the midst of its log, which goes on. */
+    /** A local snapshot is in the middle of the log, which continues after it. */
     @Test
-    void aStateOfTheMembersOwn() throws IOException {
+    void keepsLogAfterLocalSnapshot() throws IOException {
         database(snap.resolve("db"), OWN);
         try (EtcdWalWriter log = log()) {
             entries(log, 1, OWN + 2, 3);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A state that goes out as an etcd takes it comes in as the same state, or not at all. */
+/** Tests that a snapshot in etcd's format is installed either completely or not at all. */
 class EtcdSnapshotTest {
     private static final Path FOLDER = Path.of("/data");
     private static final Path SCRATCH = FOLDER.resolve("scratch");
@@ -47,7 +47,7 @@ class EtcdSnapshotTest {
     }
 
     @Test
-    void whatGoesOutComesIn() throws Exception {
+    void installedStateEqualsSentState() throws Exception {
         for (int seed = 0; seed < 12; seed++) {
             if (seed == 6) {
                 host.disk().setSealing(new SimSealing(new SplittableRandom(seed), true, "key"));
@@ -78,7 +78,7 @@ class EtcdSnapshotTest {
     }
 
     @Test
-    void oneThatEndsEarlyLeavesTheFormerState() throws Exception {
+    void truncatedSnapshotLeavesPreviousState() throws Exception {
         Store before = made(3);
         byte[] sent = bytes(before);
         for (int length = 0; length < sent.length; length += 1 + sent.length / 50) {
@@ -120,7 +120,7 @@ class EtcdSnapshotTest {
         return all.toByteArray();
     }
 
-    /** In memory. */
+    /** Creates in-memory backends. */
     private static final class Home implements BackendHome {
         @Override
         public StorageBackend open() {

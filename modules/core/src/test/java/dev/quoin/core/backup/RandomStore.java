@@ -94,7 +94,7 @@ final class RandomStore {
         txn.put(key, value, 0, value.length, random.nextInt(4) == 0 ? 1 + random.nextInt(3) : 0);
     }
 
-    /** Compacts, as far as the removal of so many steps of ten rows goes. */
+    /** Starts a compaction and runs at most the given number of steps, each of 10 rows. */
     void compact(int steps) {
         long upTo = Math.max(2, store.revision() - random.nextInt(30));
         if (upTo <= store.compacted()) {
@@ -107,7 +107,7 @@ final class RandomStore {
         }
     }
 
-    /** What lies beside the keys. */
+    /** Adds the state other than keys: leases, members, alarms and auth. */
     void environment() {
         apply(txn -> {
             for (long lease = 1; lease <= 3; lease++) {

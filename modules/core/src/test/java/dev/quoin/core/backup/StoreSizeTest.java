@@ -11,11 +11,11 @@ import dev.quoin.core.store.Tables;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The size that a store keeps is the one that a scan finds, whatever was put, deleted, and compacted halfway. */
+/** Tests that a store's tracked size matches a scan after puts, deletes and partial compactions. */
 class StoreSizeTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void isWhatAScanFinds(long seed) {
+    void trackedSizeMatchesScan(long seed) {
         RandomStore random = new RandomStore(seed);
         long before = 0;
         for (int round = 0; round < 30; round++) {
@@ -31,7 +31,7 @@ class StoreSizeTest {
         assertThat(found(random.store())).isEqualTo(before);
     }
 
-    /** As an early version leaves the store, which writes the revision alone. */
+    /** Returns the size found by a scan. Forces the scan by storing only the revision, as an early version does. */
     private static long found(Store store) {
         StorageBackend backend = store.backend();
         try (WriteTxn txn = backend.begin()) {

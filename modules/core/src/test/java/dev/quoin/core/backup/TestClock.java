@@ -2,7 +2,7 @@ package dev.quoin.core.backup;
 
 import dev.quoin.api.host.Clock;
 
-/** A clock that stands still. */
+/** A clock that never advances. */
 final class TestClock implements Clock {
     @Override
     public long nanoTime() {

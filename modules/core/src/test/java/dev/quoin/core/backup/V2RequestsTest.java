@@ -11,11 +11,11 @@ import dev.quoin.protocol.rpc.PutRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Requests of version 2 become those of version 3, whether they stand bare in the log or inside one of version 3. */
+/** Tests that v2 requests, bare or nested in a v3 request, are translated to v3. */
 class V2RequestsTest {
-    /** Later etcds end themselves at one. */
+    /** Later etcd versions exit on a v2 request. */
     @Test
-    void anExportHasNone() throws InvalidProtocolBufferException {
+    void exportTranslatesV2Requests() throws InvalidProtocolBufferException {
         byte[] logged = v2("PUT", "/0/version", "3.5.0").toByteArray();
         LoggedEntry entry = new LoggedEntry(9, 2, LoggedEntry.Kind.COMMAND, List.of(), logged);
         ByteString exported = EtcdEntries.toEtcd(entry, "3.7.0").getData();
@@ -58,7 +58,7 @@ class V2RequestsTest {
     }
 
     @Test
-    void namesOfMembers() throws InvalidProtocolBufferException {
+    void translatesMemberAttributes() throws InvalidProtocolBufferException {
         String json = "{\"name\":\"alpha\",\"clientURLs\":[\"http://h:1\",\"http://h:2\"]}";
         ByteString v2 = v2("PUT", "/0/members/8e9e05c52164694d/attributes", json);
         for (ByteString data : new ByteString[] {v2, nested(v2)}) {
@@ -73,21 +73,21 @@ class V2RequestsTest {
     }
 
     @Test
-    void theVersionOfTheCluster() throws InvalidProtocolBufferException {
+    void translatesClusterVersion() throws InvalidProtocolBufferException {
         ByteString v2 = v2("PUT", "/0/version", "3.5.0");
         assertThat(modern(v2).getClusterVersionSet().getVer()).isEqualTo("3.5.0");
         assertThat(modern(nested(v2)).getClusterVersionSet().getVer()).isEqualTo("3.5.0");
     }
 
     @Test
-    void whatVersion2CouldDoElse() throws InvalidProtocolBufferException {
+    void translatesOtherV2RequestsToEmptyEntries() throws InvalidProtocolBufferException {
         assertThat(V2Requests.modern(v2("SYNC", "", ""))).isEqualTo(ByteString.EMPTY);
         assertThat(V2Requests.modern(v2("PUT", "/1/key", "value"))).isEqualTo(ByteString.EMPTY);
         assertThat(V2Requests.modern(nested(v2("QGET", "/1/key", "")))).isEqualTo(ByteString.EMPTY);
     }
 
     @Test
-    void requestsOfVersion3StayAsTheyAre() throws InvalidProtocolBufferException {
+    void leavesV3RequestsUnchanged() throws InvalidProtocolBufferException {
         ByteString put = InternalRaftRequest.newBuilder()
                 .setPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")))
                 .build()

@@ -16,12 +16,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Changes of members mean the same in either form, and an etcd can read all of them. */
+/** Tests that both encodings of a membership change are equivalent and can be converted for etcd. */
 class ChangeContextTest {
     private final Store store = store();
 
     @Test
-    void bothFormsMeanTheSame() throws Exception {
+    void bothEncodingsAreEquivalent() throws Exception {
         for (boolean json : new boolean[] {false, true}) {
             assertThat(ChangeContext.member(ChangeContext.change(Kind.ADD_VOTER, member(5), json)))
                     .isEqualTo(member(5));
@@ -32,7 +32,7 @@ class ChangeContextTest {
     }
 
     @Test
-    void anEtcdReadsOldEntriesAndNewOnes() throws Exception {
+    void convertsBothEncodingsForEtcd() throws Exception {
         String added = "{\"id\":5,\"peerURLs\":[\"http://m5:2380\"],\"isPromote\":false}";
         String promoted = "{\"id\":5,\"peerURLs\":[],\"isPromote\":true}";
         for (boolean json : new boolean[] {false, true}) {
@@ -43,13 +43,13 @@ class ChangeContextTest {
         assertThat(forEtcd(new MemberChange(Kind.REMOVE, 5, new byte[0]))).isEmpty();
     }
 
-    /** An etcd says no limit, so each member goes by its own, as etcds do. */
+    /** An etcd proposal has no limit, so each member uses its own, as in etcd. */
     @Test
-    void aLearnerOfAnEtcdIsJudgedByTheOwnLimit() {
+    void usesLocalLimitForLearnerProposedByEtcd() {
         assertThat(apply(2, learnerOfEtcd(1))).isNull();
         assertThat(apply(1, learnerOfEtcd(2))).isEqualTo(MemberVeto.TOO_MANY_LEARNERS);
         assertThat(apply(2, learnerOfEtcd(2))).isNull();
-        // What a Quoin says goes before it.
+        // A limit in the proposal takes precedence.
         MemberChange limited = ChangeContext.change(Kind.ADD_LEARNER, LearnerLimit.with(member(3), 3), true);
         assertThat(apply(1, limited)).isNull();
     }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a member checks when a change has been agreed on: the state alone decides, so that all decide alike, and it is
- * what etcd checks.
+ * Tests the checks on a committed membership change. They match etcd's and depend only on the state, so all members
+ * decide alike.
  */
 class MemberChangesTest {
     private static final byte[] NOTHING = new byte[0];
@@ -28,7 +28,7 @@ class MemberChangesTest {
     private final Store store = store();
 
     @Test
-    void anIdThatWasRemovedNeverComesBack() {
+    void rejectsRemovedId() {
         assertThat(apply(voter(1))).isTrue();
         assertThat(apply(learner(2, 1))).isTrue();
         assertThat(apply(removal(2))).isTrue();
@@ -40,13 +40,13 @@ class MemberChangesTest {
         assertThat(members()).extracting(Member::getID).containsExactly(1L);
         assertThat(MemberVeto.ID_REMOVED.text()).isEqualTo("membership: ID removed");
         assertThat(MemberVeto.ID_REMOVED.error()).isEqualTo(EtcdError.MEMBER_NOT_FOUND);
-        // Another id at the same place is another member.
+        // A new ID with the same URL is a different member.
         assertThat(apply(new MemberChange(Kind.ADD_VOTER, 3, member(2).toByteArray())))
                 .isTrue();
     }
 
     @Test
-    void anAdditionIsNoPromotion() {
+    void additionDoesNotPromoteLearner() {
         assertThat(apply(learner(1, 1))).isTrue();
         assertThat(veto(voter(1))).isEqualTo(MemberVeto.ID_EXISTS);
         assertThat(apply(voter(1))).isFalse();
@@ -66,7 +66,7 @@ class MemberChangesTest {
     }
 
     @Test
-    void aPromotionMakesRoomForAnotherLearner() {
+    void promotionFreesLearnerSlot() {
         assertThat(apply(learner(1, 1))).isTrue();
         assertThat(veto(learner(2, 1))).isEqualTo(MemberVeto.TOO_MANY_LEARNERS);
         assertThat(apply(promotion(1))).isTrue();
@@ -89,12 +89,12 @@ class MemberChangesTest {
     }
 
     @Test
-    void twoLearnersThatWereProposedTogetherAreOneTooMany() {
+    void rejectsConcurrentLearnerBeyondLimit() {
         assertThat(apply(learner(1, 1))).isTrue();
         assertThat(apply(learner(2, 1))).isFalse();
         assertThat(apply(learner(3, 2))).isTrue();
         assertThat(members()).extracting(Member::getID).containsExactly(1L, 3L);
-        // The limit is the proposal's and not the member's.
+        // The limit belongs to the proposal and is not stored with the member.
         assertThat(members())
                 .allSatisfy(
                         member -> assertThat(member.getUnknownFields().asMap()).isEmpty());

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is computed of a state that is replaced meanwhile is not taken for the new one's. */
+/** Tests hash computation, including that a hash of a replaced state is discarded. */
 class HashKeeperTest {
     private static final int KEYS = 1000;
     private static final byte[] VALUE = "value".getBytes(UTF_8);
@@ -30,7 +30,7 @@ class HashKeeperTest {
     private final HashKeeper hashes = new HashKeeper(host, store);
 
     @Test
-    void aHashIsThereOnceItIsComputed() {
+    void returnsHashAfterComputation() {
         HashPoint point = fill();
         assertThat(hashes.ask(point).state()).isEqualTo(State.PENDING);
         host.simulation().runUntilIdle();
@@ -39,7 +39,7 @@ class HashKeeperTest {
     }
 
     @Test
-    void aReplacedStateIsNotReadToItsEndAndItsHashIsNotKept() {
+    void abortsAndDiscardsHashOfReplacedState() {
         HashPoint point = fill();
         whileReading = hashes::storeReplaced;
         hashes.ask(point);
@@ -51,9 +51,9 @@ class HashKeeperTest {
         assertThat(hashes.ask(point).state()).isEqualTo(State.KNOWN);
     }
 
-    /** As it was before, which is what an etcd has too; members that ask later find it. */
+    /** As in etcd, the hash covers the state before the compaction and stays available afterwards. */
     @Test
-    void aCompactionIsHashedAsItWasBefore() {
+    void hashesStateBeforeCompaction() {
         HashPoint before = fill();
         long at = before.revision() - 5;
         hashes.compacting(at);
@@ -88,7 +88,7 @@ class HashKeeperTest {
         return watched(StorageBackend.class, backend);
     }
 
-    /** The same object, on which every version that is looked up is noticed. */
+    /** Returns a proxy that observes every lookup. */
     private <T> T watched(Class<T> type, T real) {
         Object proxy =
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-/** What another member asks for must not end this one. */
+/** Tests that an invalid request from a peer cannot crash this member. */
 class HashPointTest {
     @Test
-    void isReadAsItWasWritten() {
+    void survivesRoundTrip() {
         for (HashPoint point :
                 new HashPoint[] {new HashPoint(7, -1), new HashPoint(7, 7), new HashPoint(1L << 40, 3)}) {
             assertThat(HashPoint.decode(point.encode())).isEqualTo(point);
@@ -16,7 +16,7 @@ class HashPointTest {
     }
 
     @Test
-    void whatNoStoreCanHaveIsRefused() {
+    void rejectsInvalidPoint() {
         assertThatThrownBy(() -> HashPoint.decode(new HashPoint(5, 10).encode()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("revision 5 lies before the compacted revision 10");

@@ -8,29 +8,29 @@ import org.junit.jupiter.api.Test;
 
 class HashVerdictTest {
     @Test
-    void equalHashesAccuseNobody() {
+    void equalHashesReportNoMember() {
         assertThat(HashVerdict.of(Map.of(1L, 7, 2L, 7, 3L, 7), 3)).isEqualTo(new HashVerdict(true, List.of()));
         assertThat(HashVerdict.of(Map.of(1L, 7, 2L, 7), 3)).isEqualTo(new HashVerdict(false, List.of()));
     }
 
     @Test
-    void whoDiffersFromAMajorityIsNamed() {
+    void reportsMembersThatDifferFromMajority() {
         assertThat(HashVerdict.of(Map.of(1L, 7, 2L, 8, 3L, 7), 3).corrupt()).containsExactly(2L);
-        // The leader itself may be the one.
+        // The leader itself may be the corrupt member.
         assertThat(HashVerdict.of(Map.of(1L, 9, 2L, 7, 3L, 7), 3).corrupt()).containsExactly(1L);
         assertThat(HashVerdict.of(Map.of(1L, 7, 2L, 8, 3L, 7, 4L, 9, 5L, 7), 5).corrupt())
                 .containsExactly(2L, 4L);
     }
 
     @Test
-    void withoutAMajorityOfAllMembersTheWholeClusterIsMeant() {
+    void reportsWholeClusterWithoutMajority() {
         assertThat(HashVerdict.of(Map.of(1L, 7, 2L, 8), 2).corrupt()).containsExactly(0L);
         assertThat(HashVerdict.of(Map.of(1L, 7, 2L, 8), 3).corrupt()).containsExactly(0L);
         assertThat(HashVerdict.of(Map.of(1L, 7, 2L, 8, 3L, 9), 3).corrupt()).containsExactly(0L);
     }
 
     @Test
-    void whatIsNoAnswerIsTakenForSilence() {
+    void treatsMalformedResponseAsSilent() {
         assertThat(HashAnswer.decode(new HashAnswer(HashAnswer.State.KNOWN, -5).encode()))
                 .isEqualTo(new HashAnswer(HashAnswer.State.KNOWN, -5));
         assertThat(HashAnswer.decode(new byte[0])).isEqualTo(HashAnswer.SILENT);

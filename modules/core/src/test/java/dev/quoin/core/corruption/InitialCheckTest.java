@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Only data that differs at the same revision, seen at the same compaction, keeps a member from starting. */
+/** Tests that only a different hash at the same revision and compacted revision prevents a start. */
 class InitialCheckTest {
     private static final long TIMEOUT = Duration.ofSeconds(7).toNanos();
 
@@ -36,7 +36,7 @@ class InitialCheckTest {
     private final Site peer = new Site(2);
 
     @Test
-    void equalDataMayStartAlsoWhereTheOtherIsAhead() {
+    void passesWithEqualDataEvenIfPeerIsAhead() {
         bothPut("key", "value");
         peer.serve();
         assertThat(check()).isEmpty();
@@ -45,7 +45,7 @@ class InitialCheckTest {
     }
 
     @Test
-    void otherDataMayNot() {
+    void failsWithDifferentData() {
         bothPut("key", "value");
         starting.put("next", "one");
         peer.put("next", "other");
@@ -54,7 +54,7 @@ class InitialCheckTest {
     }
 
     @Test
-    void whoHasCompactedFurtherOrIsBehindIsLeftOut() {
+    void skipsPeerThatCompactedFurtherOrLags() {
         starting.put("next", "one");
         peer.put("next", "other");
         peer.put("next", "another");
@@ -68,7 +68,7 @@ class InitialCheckTest {
     }
 
     @Test
-    void nobodyIsWaitedForThatDoesNotAnswer() {
+    void doesNotWaitForUnreachablePeer() {
         bothPut("key", "value");
         long begun = simulation.now();
         assertThat(check()).isEmpty();
@@ -80,7 +80,7 @@ class InitialCheckTest {
         peer.put(key, value);
     }
 
-    /** What speaks against the member's data. */
+    /** Runs the check and returns the reason for a failure. */
     private Optional<String> check() {
         List<Optional<String>> answers = new ArrayList<>();
         starting.check(answers::add);
@@ -88,7 +88,7 @@ class InitialCheckTest {
         return answers.getFirst();
     }
 
-    /** A member's store, and its end of the links. */
+    /** A member's store and peer transport. */
     private final class Site {
         private final long id;
         private final SimHost host;
@@ -139,7 +139,7 @@ class InitialCheckTest {
         return "http://m" + id + ":2380";
     }
 
-    /** An engine that does nothing: only questions are asked here. */
+    /** A no-op engine. These tests use only RPCs. */
     private static final class Silent implements PeerHandler {
         @Override
         public void received(long from, byte[] message) {}

@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * When a learner may become a voter: when its log is nearly as long as the leader's, and enough voters have started.
- */
+/** Tests that a promotion requires a learner that has nearly caught up, and enough started voters. */
 class QuorumGuardTest {
     private static final long LEADER = 1;
     private static final long LEARNER = 9;
@@ -26,22 +24,22 @@ class QuorumGuardTest {
     private final QuorumGuard strict = guard(true);
 
     @Test
-    void aLearnerIsReadyWithNineTenthsOfTheLeadersLog() {
+    void learnerIsReadyAt90PercentOfLeaderLog() {
         assertThatCode(() -> promote(strict, 900, "m1")).doesNotThrowAnyException();
         assertRefused(() -> promote(strict, 899, "m1"), EtcdError.LEARNER_NOT_READY);
-        // The same without strict checks: it is about the learner, and not about the quorum.
+        // Readiness is checked even without strict mode, because it does not concern the quorum.
         assertRefused(() -> promote(guard(false), 899, "m1"), EtcdError.LEARNER_NOT_READY);
     }
 
     @Test
-    void whoIsNotFollowedIsNoMember() {
+    void untrackedLearnerIsNotFound() {
         List<Member> members = members("m1");
         assertRefused(() -> strict.mayPromote(members, status(Map.of(2L, 1000L)), LEARNER), EtcdError.MEMBER_NOT_FOUND);
     }
 
-    /** An engine may not know how far the others are. */
+    /** An engine may not track the progress of followers. */
     @Test
-    void whereNobodyIsFollowedALearnerCountsAsReady() {
+    void learnerIsReadyIfEngineTracksNoProgress() {
         List<Member> members = members("m1");
         assertThatCode(() -> strict.mayPromote(members, status(Map.of()), LEARNER))
                 .doesNotThrowAnyException();
@@ -59,7 +57,9 @@ class QuorumGuardTest {
         guard.mayPromote(members(voters), status(Map.of(LEARNER, match)), LEARNER);
     }
 
-    /** Voters from id 1 on with these names, empty where one has not started, and a learner. */
+    /**
+     * Returns a learner and voters with these names and IDs from 1. An empty name means that the voter has not started.
+     */
     private static List<Member> members(String... names) {
         Member learner = Member.newBuilder().setID(LEARNER).setIsLearner(true).build();
         List<Member> members = new ArrayList<>(List.of(learner));

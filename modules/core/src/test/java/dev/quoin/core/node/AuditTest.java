@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** An observer hears who asked for which keys, and what came of it. */
+/** Tests that the audit hook receives the caller, the keys and the outcome of each call. */
 class AuditTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
     private static final ByteString VALUE = ByteString.copyFromUtf8("v");
@@ -29,7 +29,7 @@ class AuditTest {
     private final List<AuditRecord> heard = new ArrayList<>();
 
     @Test
-    void hearsOfWritesRefusalsAndMembershipChanges() {
+    void auditsWritesFailuresAndMembershipChanges() {
         try (NodeFixture fixture = new NodeFixture(heard::add)) {
             fixture.ask(
                     EtcdMethods.KV_PUT,
@@ -69,7 +69,7 @@ class AuditTest {
     }
 
     @Test
-    void boundsWhatWaitsInMemory() {
+    void boundsSizeOfTargets() {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (int i = 0; i < 100; i++) {
             ByteString key = ByteString.copyFromUtf8("k".repeat(i == 0 ? 1 : 1000) + i);
@@ -85,7 +85,7 @@ class AuditTest {
     }
 
     @Test
-    void hearsOfEachWatchWhenItBegins() {
+    void auditsEachWatchOnCreation() {
         try (NodeFixture fixture = new NodeFixture(heard::add)) {
             RecordedCall watch = fixture.stream(
                     EtcdMethods.WATCH,

@@ -19,10 +19,10 @@ import dev.quoin.protocol.rpc.PutResponse;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A leader gives up history that is older than the retention, and never more. */
+/** Tests that the leader compacts history older than the retention, and never more. */
 class AutoCompactionTest {
     @Test
-    void givesUpWhatIsOlderThanThePeriodAndNeverMore() throws Exception {
+    void compactsOnlyHistoryOlderThanPeriod() throws Exception {
         try (NodeFixture fixture = fixture(CompactionOptions.periodic(Duration.ofSeconds(6)))) {
             long[] putAt = new long[40];
             long revision = 0;
@@ -41,7 +41,7 @@ class AutoCompactionTest {
     }
 
     @Test
-    void keepsSoManyRevisions() throws Exception {
+    void retainsConfiguredNumberOfRevisions() throws Exception {
         try (NodeFixture fixture = fixture(CompactionOptions.byRevisions(10))) {
             long revision = 0;
             for (int i = 0; i < 30; i++) {

@@ -18,7 +18,7 @@ class CallMetersTest {
             "grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\",grpc_type=\"bidi_stream\"}";
 
     @Test
-    void callsCountByTheirOutcome() {
+    void countsCallsByOutcome() {
         try (NodeFixture fixture = new NodeFixture()) {
             fixture.node.calls().show();
             fixture.ask(EtcdMethods.KV_PUT, PutRequest.newBuilder().setKey(KEY).build());
@@ -47,7 +47,7 @@ class CallMetersTest {
     }
 
     @Test
-    void messagesOfStreamsCount() {
+    void countsStreamMessages() {
         try (NodeFixture fixture = new NodeFixture()) {
             fixture.node.calls().show();
             RecordedCall watch = fixture.stream(

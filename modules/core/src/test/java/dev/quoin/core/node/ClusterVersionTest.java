@@ -9,7 +9,7 @@ import dev.quoin.core.cluster.ClusterVersion;
 import dev.quoin.core.node.NodeFixture.Place;
 import org.junit.jupiter.api.Test;
 
-/** A cluster that begins with the data of an older etcd rises to the version that its members serve. */
+/** Tests that a cluster that starts with an older etcd's data upgrades to the version that its members serve. */
 class ClusterVersionTest {
     private static void rises(String stored) {
         Place place = new Place(txn -> ClusterTable.version(txn, stored));
@@ -23,13 +23,13 @@ class ClusterVersionTest {
     }
 
     @Test
-    void anOlderVersionRises() {
+    void upgradesOlderVersion() {
         rises("3.5.0");
         rises("3.6.0");
     }
 
     @Test
-    void onlyTheFirstTwoNumbersCount() {
+    void comparesOnlyMajorAndMinorVersion() {
         assertThat(ClusterVersion.next("3.7.0", "3.7.1", null)).isNull();
         assertThat(ClusterVersion.next("3.10.0", "3.7.1", null)).isNull();
         assertThat(ClusterVersion.next("3.5.0", "3.7.1", null)).isEqualTo("3.7.0");
@@ -40,7 +40,7 @@ class ClusterVersionTest {
     @Test
     void theVersionFollowsTheLowestMember() {
         assertThat(ClusterVersion.next(null, "3.6.14", null)).isEqualTo("3.6.0");
-        // While somebody is missing, only a new cluster gets one.
+        // While a member's version is unknown, only a new cluster gets a version.
         assertThat(ClusterVersion.next(null, null, null)).isEqualTo("3.0.0");
         assertThat(ClusterVersion.next("3.6.0", null, null)).isNull();
         assertThat(ClusterVersion.next("3.5.0", "3.7.0-rc.0", null)).isEqualTo("3.7.0");
@@ -49,10 +49,10 @@ class ClusterVersionTest {
     }
 
     @Test
-    void aDowngradeLowersItByOne() {
+    void downgradeLowersOneMinorVersion() {
         assertThat(ClusterVersion.next("3.7.0", "3.7.1", "3.6.0")).isEqualTo("3.6.0");
         assertThat(ClusterVersion.next("3.7.0", "3.7.1", "3.5.0")).isNull();
-        // It has come to its target, and stays there while members are replaced.
+        // The version has reached the target and stays there while members are replaced.
         assertThat(ClusterVersion.next("3.6.0", "3.6.14", "3.6.0")).isNull();
         assertThat(ClusterVersion.next("3.6.0", "3.7.1", "3.6.0")).isNull();
     }

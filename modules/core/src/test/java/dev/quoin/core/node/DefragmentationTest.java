@@ -18,7 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who asks for a defragmentation is answered when it is over, and not before. */
+/** Tests that a defragmentation request gets its response only after the defragmentation has finished. */
 class DefragmentationTest {
     private final SimHost host = SimHost.alone(1);
     private final Agent loop = host.startAgent("loop", 16, () -> {});
@@ -34,7 +34,7 @@ class DefragmentationTest {
     }
 
     @Test
-    void allWhoWaitShareTheNextTurn() {
+    void waitingRequestsShareNextRun() {
         RecordedCall first = ask();
         RecordedCall beside = ask();
         RecordedCall[] late = new RecordedCall[2];
@@ -54,7 +54,7 @@ class DefragmentationTest {
     }
 
     @Test
-    void aDiskWithoutRoomForItIsTold() {
+    void reportsFullDisk() {
         during = () -> {
             throw new StorageException(StorageException.Kind.FULL, "data/000653.sst: No space left on device");
         };

@@ -27,7 +27,7 @@ import dev.quoin.protocol.rpc.WatchResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Single requests whose right answer was learnt from etcd 3.7.1. */
+/** Tests single requests whose expected responses were observed on etcd 3.7.1. */
 class EtcdCasesTest {
     private final NodeFixture fixture = new NodeFixture();
 
@@ -37,7 +37,7 @@ class EtcdCasesTest {
     }
 
     @Test
-    void defragmentAnswersWithAnEmptyMessage() {
+    void defragmentReturnsEmptyMessage() {
         assertThat(fixture.ask(EtcdMethods.MAINTENANCE_DEFRAGMENT, DefragmentRequest.getDefaultInstance()))
                 .isEqualTo(ByteString.EMPTY);
     }
@@ -93,7 +93,7 @@ class EtcdCasesTest {
     }
 
     @Test
-    void aDeletionInATransactionTellsItsOwnRevision() throws Exception {
+    void deleteInTransactionReportsNewRevision() throws Exception {
         long before = put("k", "v");
         RequestOp delete = RequestOp.newBuilder()
                 .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(text("k")))
@@ -115,7 +115,7 @@ class EtcdCasesTest {
     }
 
     @Test
-    void theHashOfARevisionStaysWhatItWasAfterACompactionThere() throws Exception {
+    void hashOfRevisionIsUnchangedByCompactionAtIt() throws Exception {
         for (int i = 0; i < 9; i++) {
             put("k", "v" + i);
         }
@@ -131,7 +131,7 @@ class EtcdCasesTest {
     }
 
     @Test
-    void aStreamIsSortedLikeAnAnswer() throws Exception {
+    void rangeStreamIsSortedLikeUnaryRange() throws Exception {
         put("a", "3");
         put("b", "1");
         put("c", "2");
@@ -152,7 +152,7 @@ class EtcdCasesTest {
     }
 
     @Test
-    void whatWasGivenUpIsNotShownWhoeverElseWatches() throws Exception {
+    void omitsCompactedPrevKvDespiteOtherWatchers() throws Exception {
         fixture.stream(EtcdMethods.WATCH, watch("other", 0));
         put("pk", "1");
         long replaced = put("pk", "2");

@@ -7,10 +7,10 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import org.junit.jupiter.api.Test;
 
-/** A start that fails leaves nothing open behind it. */
+/** Tests that a failed start leaks no resources. */
 class FailingStartTest {
     @Test
-    void anEngineThatCanNotBeOpenedClosesWhatWasOpenedBefore() {
+    void closesOpenedComponentsIfEngineFailsToOpen() {
         NodeFixture.Place place = new NodeFixture.Place();
         assertThatThrownBy(() -> new Node(NodeFixture.config(), place.environment(), machine -> {
                     assertThat(place.host.runningAgents()).isNotEmpty();

@@ -11,10 +11,10 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MemberListRequest;
 import org.junit.jupiter.api.Test;
 
-/** A read that fails behind its barrier is answered. */
+/** Tests that a read that fails after its barrier still gets a response. */
 class GuardedReadsTest {
     @Test
-    void membersThatCanNotBeReadAreAnError() {
+    void unreadableMemberFailsCall() {
         try (NodeFixture fixture = new NodeFixture()) {
             damageMembers(fixture);
             RecordedCall list = fixture.call(

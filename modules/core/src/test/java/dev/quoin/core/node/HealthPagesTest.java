@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The texts and statuses are etcd's. */
+/** Tests that the health endpoints return etcd's texts and status codes. */
 class HealthPagesTest {
     private final NodeFixture fixture = new NodeFixture();
 
@@ -26,7 +26,7 @@ class HealthPagesTest {
     }
 
     @Test
-    void aMemberThatIsWellSaysSo() {
+    void reportsHealthyMember() {
         assertThat(get("/health", Map.of())).isEqualTo("200 {\"health\":\"true\",\"reason\":\"\"}");
         assertThat(get("/livez", Map.of())).isEqualTo("200 ok\n");
         assertThat(get("/readyz", Map.of("verbose", List.of(""))))
@@ -55,7 +55,7 @@ class HealthPagesTest {
     }
 
     @Test
-    void withoutLeaderOnlyItsOwnDataIsWell() {
+    void onlyLocalChecksPassWithoutLeader() {
         fixture.log().lead(0);
         fixture.log().holdBarriers();
         assertThat(get("/health", Map.of())).isEqualTo("503 {\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}\n");
@@ -66,14 +66,14 @@ class HealthPagesTest {
     }
 
     @Test
-    void whoLeadsButCanNotReadIsNotWell() {
+    void leaderThatCannotReadIsUnhealthy() {
         fixture.log().holdBarriers();
         assertThat(get("/health", Map.of()))
                 .isEqualTo("503 {\"health\":\"false\",\"reason\":\"RANGE ERROR:etcdserver: request timed out\"}\n");
     }
 
     @Test
-    void whatKeepsTheEngineFromItsLogIsSaid() {
+    void reportsWhyEngineCannotReachLog() {
         fixture.log().trouble = "the log is away";
         assertThat(get("/livez", Map.of())).isEqualTo("200 ok\n");
         assertThat(get("/readyz/linearizable_read", Map.of()))

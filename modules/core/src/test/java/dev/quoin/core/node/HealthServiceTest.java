@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class HealthServiceTest {
     @Test
-    void theWholeServerIsWhatIsListedAndWatched() throws Exception {
+    void listsAndWatchesOverallServerStatus() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
             HealthListResponse list = HealthListResponse.parseFrom(
                     fixture.ask(EtcdMethods.HEALTH_LIST, HealthListRequest.getDefaultInstance()));

@@ -14,7 +14,7 @@ import dev.quoin.protocol.watchers.WatcherListRequest;
 import dev.quoin.protocol.watchers.WatcherListResponse;
 import org.junit.jupiter.api.Test;
 
-/** A member tells who watches what. */
+/** Tests the listing of a member's open watches. */
 class HeldWatchesTest {
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 

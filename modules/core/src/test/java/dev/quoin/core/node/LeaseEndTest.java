@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The time that a client sees of a lease only falls, and ends in nothing. */
+/** Tests that the remaining TTL that a client sees only decreases until the lease is gone. */
 class LeaseEndTest {
     @Test
-    void theTimeLeftFallsUntilTheLeaseIsGone() throws Exception {
+    void remainingTtlDecreasesUntilExpiry() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
             fixture.ask(
                     EtcdMethods.LEASE_GRANT,
@@ -46,7 +46,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void whoseTimeIsToldAsGoneIsListedNoMore() throws Exception {
+    void leaseReportedAsExpiredIsNotListed() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
             fixture.ask(
                     EtcdMethods.LEASE_GRANT,
@@ -62,7 +62,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void whoSendsOneRenewalAndEndsTheStreamIsAnswered() throws Exception {
+    void respondsToRenewalSentBeforeHalfClose() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
             fixture.ask(
                     EtcdMethods.LEASE_GRANT,

@@ -12,10 +12,12 @@ import dev.quoin.protocol.rpc.MemberAddResponse;
 import dev.quoin.protocol.rpc.MemberRemoveRequest;
 import org.junit.jupiter.api.Test;
 
-/** Answers to membership changes are made on the call's loop, and name the reason that the state machine had. */
+/**
+ * Tests that responses to membership changes are built on the call's event loop and report the state machine's veto.
+ */
 class MemberChangeAnswersTest {
     @Test
-    void theEnginesThreadReadsNoStore() throws Exception {
+    void engineThreadDoesNotReadStore() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
             RecordedCall add = fixture.call(EtcdMethods.MEMBER_ADD, learner("http://localhost:2390"));
             assertThat(MemberAddResponse.parseFrom(add.response()).getMembersCount())
@@ -24,9 +26,9 @@ class MemberChangeAnswersTest {
         }
     }
 
-    /** A refusal is explained as of when it was made, however the state has moved on since. */
+    /** The error reflects the state at the time of the veto, regardless of later changes. */
     @Test
-    void aVetoNamesItsReasonAlsoWhenTheStateHasMovedOn() {
+    void reportsVetoReasonAfterStateChanges() {
         try (NodeFixture fixture = new NodeFixture()) {
             long id = 0x77;
             fixture.log().afterVeto = () -> fixture.log().apply(added(id));

@@ -119,7 +119,7 @@ final class NodeFixture implements AutoCloseable {
                 FeatureOptions.DEFAULT);
     }
 
-    /** How many views were opened within callbacks of the engine, which must not block. */
+    /** Returns the number of views opened in the engine's callbacks, which must not block. */
     int viewsOnEngineThread() {
         return viewsOnEngineThread;
     }
@@ -160,7 +160,7 @@ final class NodeFixture implements AutoCloseable {
         running.runUntil(what, until);
     }
 
-    /** The backend, to be damaged. */
+    /** Returns the backend, so that a test can corrupt it. */
     StorageBackend backend() {
         return place.backend();
     }

@@ -17,12 +17,12 @@ import dev.quoin.protocol.rpc.WatchRequest;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The figures follow what clients do. */
+/** Tests that the metrics reflect client activity. */
 class NodeMetersTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
     @Test
-    void countsWhatIsDone() {
+    void countsOperations() {
         try (NodeFixture fixture = new NodeFixture()) {
             RecordedCall watch = fixture.stream(
                     EtcdMethods.WATCH,

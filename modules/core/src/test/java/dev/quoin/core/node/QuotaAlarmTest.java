@@ -26,7 +26,7 @@ import dev.quoin.protocol.rpc.PutRequest;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** An alarm that the member raised goes by itself; one that somebody raised by hand stands until somebody lifts it. */
+/** Tests that an automatic alarm clears itself, and that a manual alarm stays until an operator clears it. */
 class QuotaAlarmTest {
     private static final FeatureOptions SMALL = new FeatureOptions(
             RequestOptions.DEFAULT,
@@ -38,7 +38,7 @@ class QuotaAlarmTest {
             CompactionOptions.OFF);
 
     @Test
-    void anAlarmByHandStands() throws Exception {
+    void manualAlarmStaysActive() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
             alarm(fixture, AlarmAction.ACTIVATE);
             fixture.host.simulation().runFor(Duration.ofSeconds(10));
@@ -51,7 +51,7 @@ class QuotaAlarmTest {
     }
 
     @Test
-    void theMembersOwnAlarmGoesOnceThereIsSpace() throws Exception {
+    void automaticAlarmClearsWhenSpaceIsFreed() throws Exception {
         try (NodeFixture fixture = new NodeFixture(SMALL, AuditHook.NONE)) {
             while (put(fixture, 100_000).status() == StatusCode.OK) {
                 fixture.host.simulation().runFor(Duration.ofMillis(300));
@@ -79,7 +79,7 @@ class QuotaAlarmTest {
 
     /** An operator's script does not wait between its commands. */
     @Test
-    void whoCleansUpFindsEachStepDone() throws Exception {
+    void cleanupSucceedsWithoutPausesBetweenSteps() throws Exception {
         try (NodeFixture fixture = new NodeFixture(SMALL, AuditHook.NONE)) {
             while (put(fixture, 100_000).status() == StatusCode.OK) {
                 fixture.host.simulation().runFor(Duration.ofMillis(30));
@@ -101,9 +101,9 @@ class QuotaAlarmTest {
         }
     }
 
-    /** Lifting the alarm makes no room. */
+    /** Clearing the alarm frees no space. */
     @Test
-    void anAlarmThatIsLiftedWithoutRoomComesBack() throws Exception {
+    void clearedAlarmReturnsWhileQuotaIsExceeded() throws Exception {
         try (NodeFixture fixture = new NodeFixture(SMALL, AuditHook.NONE)) {
             while (put(fixture, 100_000).status() == StatusCode.OK) {
                 fixture.host.simulation().runFor(Duration.ofMillis(30));
@@ -114,9 +114,9 @@ class QuotaAlarmTest {
         }
     }
 
-    /** Raised by hand while the member's own stands, it is the operator's from then on. */
+    /** Raising an active automatic alarm manually makes it a manual alarm. */
     @Test
-    void anAlarmRaisedAgainByHandStands() throws Exception {
+    void automaticAlarmRaisedAgainManuallyStaysActive() throws Exception {
         try (NodeFixture fixture = new NodeFixture(SMALL, AuditHook.NONE)) {
             while (put(fixture, 100_000).status() == StatusCode.OK) {
                 fixture.host.simulation().runFor(Duration.ofMillis(300));

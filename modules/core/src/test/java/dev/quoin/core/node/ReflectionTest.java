@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A tool that knows nothing of the API finds its way by what the server says. */
+/** Tests that a tool can discover the API through reflection alone. */
 class ReflectionTest {
     private final NodeFixture fixture = new NodeFixture();
 
@@ -76,7 +76,7 @@ class ReflectionTest {
     }
 
     @Test
-    void whatIsNotThereIsAnAnswerAndNotTheEndOfTheStream() throws Exception {
+    void unknownNameYieldsErrorResponseWithoutClosingStream() throws Exception {
         assertThat(error(ServerReflectionRequest.newBuilder().setFileContainingSymbol("no.Such")))
                 .isEqualTo("5 unknown symbol no.Such");
         assertThat(error(ServerReflectionRequest.newBuilder().setFileByFilename("no.proto")))

@@ -18,18 +18,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A consensus engine of one member in memory, which a test can let lose its leader, refuse, or answer barriers only
- * when told to.
+ * An in-memory consensus engine of one member. A test can make it lose its leader, reject proposals or delay barriers.
  */
 final class ScriptedLog implements ConsensusNode {
     private static final long TERM = 2;
 
     final List<byte[]> commands = new ArrayList<>();
     final List<Priority> priorities = new ArrayList<>();
-    /** Whether the engine's own thread runs a callback now. */
+    /** True while the engine's thread runs a callback. */
     boolean onEngineThread;
 
-    /** Runs between a veto and its answer. */
+    /** Runs between a veto and its response. */
     Runnable afterVeto = () -> {};
 
     boolean loseLeadershipAtNextProposal;
@@ -71,18 +70,18 @@ final class ScriptedLog implements ConsensusNode {
         lead(memberId);
     }
 
-    /** Who leads from now on, 0 for nobody. */
+    /** Sets the leader, or 0 for none. */
     void lead(long id) {
         leaderId = id;
         machine.leaderChanged(TERM, id);
     }
 
-    /** Applies a change that nobody waits for. */
+    /** Applies a change that has no waiting caller. */
     void apply(MemberChange change) {
         machine.applyChange(++index, TERM, change, membership());
     }
 
-    /** Makes each command take so long to apply. */
+    /** Sets the time that each command takes to apply. */
     void applyEvery(Duration time) {
         applyNanos = time.toNanos();
         busyUntil = host.clock().nanoTime();
@@ -96,7 +95,7 @@ final class ScriptedLog implements ConsensusNode {
         readSafe = on;
     }
 
-    /** Barriers are answered only by {@link #releaseBarriers}. */
+    /** Delays barriers until {@link #releaseBarriers}. */
     void holdBarriers() {
         holdBarriers = true;
     }
@@ -193,7 +192,7 @@ final class ScriptedLog implements ConsensusNode {
 
     @Override
     public void compact(long upTo) {
-        // Nothing is kept.
+        // There is no log to compact.
     }
 
     @Override

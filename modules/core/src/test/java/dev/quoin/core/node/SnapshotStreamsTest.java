@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Clients that ask for snapshots and do not read them keep others waiting, and nothing else. */
+/** Tests that clients that do not read their snapshots block only other snapshot requests. */
 class SnapshotStreamsTest {
     private static final int MOST = 16;
 
     @Test
-    void haveABound() throws Exception {
+    void limitsConcurrentSnapshots() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
             List<RecordedCall> unread = new ArrayList<>();
             for (int i = 0; i < MOST; i++) {

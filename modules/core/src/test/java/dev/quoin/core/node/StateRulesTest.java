@@ -27,7 +27,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A member alone takes up etcd's rules at once, and keeps what an etcd would. */
+/** Tests that a single member adopts etcd's rules immediately and stores the same state as etcd. */
 class StateRulesTest {
     private final NodeFixture fixture = new NodeFixture();
 
@@ -36,9 +36,9 @@ class StateRulesTest {
         fixture.close();
     }
 
-    /** So that a token is known to whichever member made it, and to the others. */
+    /** Every member must derive the same token, whether it runs etcd or Quoin. */
     @Test
-    void aTokenNamesTheEntryBeforeTheLogin() throws Exception {
+    void tokenContainsIndexBeforeLogin() throws Exception {
         fixture.ask(
                 EtcdMethods.AUTH_USER_ADD,
                 AuthUserAddRequest.newBuilder().setName("root").setPassword("x").build());
@@ -64,7 +64,7 @@ class StateRulesTest {
     }
 
     @Test
-    void aDowngradeThatAnEtcdHasBegunIsKnownAndCanBeEnded() throws Exception {
+    void reportsAndCancelsDowngradeStartedByEtcd() throws Exception {
         assertThat(downgradePage()).isEqualTo("false");
         byte[] begun = InternalRaftRequest.newBuilder()
                 .setDowngradeInfoSet(
@@ -89,7 +89,7 @@ class StateRulesTest {
     }
 
     @Test
-    void theMembersPageSaysWhoIsAQuoin() {
+    void peerVersionEndpointIdentifiesQuoin() {
         assertThat(page("/version")).contains("\"etcdserver\":\"3.7.1\"").contains("\"quoin\":{\"rules\":1}");
     }
 

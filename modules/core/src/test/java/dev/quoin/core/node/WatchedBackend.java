@@ -6,7 +6,7 @@ import dev.quoin.api.storage.StorageStats;
 import dev.quoin.api.storage.WriteTxn;
 import java.nio.file.Path;
 
-/** Tells when a view is opened, and when space is given back. */
+/** A backend that reports when a view is opened and when space is reclaimed. */
 record WatchedBackend(StorageBackend backend, Runnable viewOpened, Runnable reclaims) implements StorageBackend {
     @Override
     public ReadView openView() {

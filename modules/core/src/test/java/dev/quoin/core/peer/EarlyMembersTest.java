@@ -17,13 +17,13 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A member of an early version, whose messages lack the lives of data directories, is understood and understands. */
+/** Tests messaging in both directions with an early member, whose messages have no data directory IDs. */
 class EarlyMembersTest {
     private static final long OWN = 1;
     private static final long EARLY = 2;
     private static final Duration ON_THE_WAY = Duration.ofMillis(10);
 
-    /** Version, kind, sender, receiver, term 5; then index and term before, commit index, no entries. */
+    /** Version, kind, sender, receiver, term 5, previous index, previous term, commit index and no entries. */
     private static final String EARLY_APPEND = "01 03 0200000000000000 0100000000000000 05 07 05 07 00";
 
     private static final String OWN_APPEND = "01 03 0100000000000000 0200000000000000 05 07 05 07 00";
@@ -44,12 +44,12 @@ class EarlyMembersTest {
     }
 
     @Test
-    void itsMessagesAreCompletedAndAnsweredInItsForm() {
+    void translatesMessagesInBothDirections() {
         early.send(OWN, Lane.BULK, List.of(bytes(EARLY_APPEND)));
         simulation.runFor(ON_THE_WAY);
         assertThat(ownEngine.received).containsExactly(text(EARLY_APPEND) + "00");
 
-        // An engine sends large entries as parts of their own; the field that is left out lies in the last one.
+        // An engine sends large entries as separate parts. The omitted field is in the last part.
         own.send(EARLY, Lane.BULK, List.of(bytes(OWN_APPEND), bytes("01")));
         own.send(EARLY, Lane.URGENT, List.of(bytes(OWN_READ + "8501")));
         own.send(EARLY, Lane.URGENT, List.of(bytes(OWN_HEARTBEAT)));
@@ -59,14 +59,14 @@ class EarlyMembersTest {
     }
 
     @Test
-    void whoHasNotSpokenGetsTodaysForm() {
+    void usesCurrentFormatBeforeFirstMessageFromPeer() {
         own.send(EARLY, Lane.URGENT, List.of(bytes(OWN_HEARTBEAT)));
         simulation.runFor(ON_THE_WAY);
         assertThat(earlyEngine.received).containsExactly(NO_LIVES + text(OWN_HEARTBEAT));
     }
 
     @Test
-    void itIsForgottenWithItsConnection() {
+    void forgetsEarlyMemberOnDisconnect() {
         EarlyMembers members = new EarlyMembers();
         members.received(EARLY, bytes(EARLY_APPEND));
         assertThat(members.includes(EARLY)).isTrue();
@@ -82,7 +82,7 @@ class EarlyMembersTest {
         return hex.replace(" ", "");
     }
 
-    /** Keeps what arrives. */
+    /** Records received messages. */
     private static final class Engine implements PeerHandler {
         private final List<String> received = new ArrayList<>();
 

@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Members ask an etcd in its form, and a Quoin answers in it, so that the one understands the other. */
+/** Tests the client and server sides of etcd's peer HTTP protocol against each other. */
 class EtcdPeerRpcsTest {
     private static final URI PEER = URI.create("http://m2:2380");
 
@@ -51,7 +51,7 @@ class EtcdPeerRpcsTest {
         return Objects.requireNonNull(ask(question, request.toByteArray()).result());
     }
 
-    /** The leader's own pages, with what they are asked. */
+    /** Serves the leader's endpoints and records the requests. */
     private void servePages() {
         Pages pages = new EtcdPages(leader, (request, answer) -> answer.accept(Page.text("[]")));
         network.serve(PEER, path -> (request, answer) -> {
@@ -67,7 +67,7 @@ class EtcdPeerRpcsTest {
         });
     }
 
-    /** Both questions about a lease name it in the same field. */
+    /** Returns the lease ID, which is the same field in both lease RPCs. */
     private static long lease(byte[] request) {
         try {
             return LeaseTimeToLiveRequest.parseFrom(request).getID();
@@ -98,14 +98,14 @@ class EtcdPeerRpcsTest {
     }
 
     @Test
-    void aMissingPageIsNoMissingLease() {
+    void missingEndpointIsNotReportedAsMissingLease() {
         servePage(404, "", "404 page not found");
         assertThat(ask("lease-keep-alive", new byte[0]).failure()).isEqualTo(Reason.IO);
         assertThat(ask("lease-time-to-live", new byte[0]).failure()).isEqualTo(Reason.IO);
     }
 
     @Test
-    void theTimeLeftIsTold() throws Exception {
+    void returnsRemainingTtl() throws Exception {
         servePages();
         leader.answer("lease-time-to-live", (request, answer) -> {
             long id = lease(request);
@@ -121,17 +121,17 @@ class EtcdPeerRpcsTest {
         LeaseTimeToLiveResponse left = LeaseTimeToLiveResponse.parseFrom(answer("lease-time-to-live", question));
         assertThat(left.getTTL()).isEqualTo(7);
         assertThat(left.getKeysList()).containsExactly(ByteString.copyFromUtf8("key"));
-        // An etcd that gets no header ends itself.
+        // etcd exits if the response has no header.
         assertThat(left.hasHeader()).isTrue();
         LeaseTimeToLiveResponse gone = LeaseTimeToLiveResponse.parseFrom(
                 answer("lease-time-to-live", question.toBuilder().setID(6).build()));
         assertThat(gone.getTTL()).isEqualTo(-1);
-        // Field 1, its length, and the question.
+        // The tag of field 1, its length, and then the request.
         assertThat(asked.getFirst().body()).startsWith(0x0a, question.getSerializedSize());
     }
 
     @Test
-    void whyALearnerIsNotPromotedComesThrough() {
+    void propagatesPromotionErrors() {
         servePages();
         for (EtcdError error :
                 List.of(EtcdError.MEMBER_NOT_FOUND, EtcdError.MEMBER_NOT_LEARNER, EtcdError.LEARNER_NOT_READY)) {
@@ -149,7 +149,7 @@ class EtcdPeerRpcsTest {
     }
 
     @Test
-    void theMembersAreReadFromAPage() throws Exception {
+    void readsMembersFromHttpEndpoint() throws Exception {
         servePage(
                 200,
                 "cdf818194e3a8c32",
@@ -164,9 +164,9 @@ class EtcdPeerRpcsTest {
         });
     }
 
-    /** An etcd knows the hash of what it has compacted, seen from one compaction. */
+    /** etcd keeps the hash of a compaction, which is valid for only one compacted revision. */
     @Test
-    void hashesAreComparedWhereTheyCanBe() {
+    void comparesHashesOnlyAtSameCompactedRevision() {
         servePage(200, "1", "{\"hash\":4294967295,\"compact_revision\":10,\"hash_revision\":20}");
         assertThat(hash(20, 10)).isEqualTo(new byte[] {0, -1, -1, -1, -1});
         assertThat(hash(20, 15)).startsWith(2);
@@ -183,9 +183,9 @@ class EtcdPeerRpcsTest {
         return Objects.requireNonNull(ask("compact-hash", point).result());
     }
 
-    /** In clear text, an etcd's own gRPC server answers what a Quoin would be asked. */
+    /** Without TLS, etcd's own gRPC server receives Quoin's RPC and rejects it. */
     @Test
-    void aServerThatKnowsNoQuestionsMayBeAnEtcd() throws Exception {
+    void fallsBackToEtcdProtocolIfRpcIsUnsupported() throws Exception {
         network.locate(PEER, 2);
         leader.answer(
                 "members",
@@ -199,7 +199,7 @@ class EtcdPeerRpcsTest {
     }
 
     @Test
-    void whoeverAnswersNonsenseIsNoEtcd() {
+    void malformedResponseIsIoError() {
         servePage(200, "", "<html>");
         assertThat(ask("members", new byte[0]).failure()).isEqualTo(Reason.IO);
     }

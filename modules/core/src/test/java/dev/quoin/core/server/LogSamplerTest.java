@@ -15,13 +15,13 @@ class LogSamplerTest {
     }
 
     @Test
-    void aFloodIsThinnedOutInEachSecondAnew() {
+    void samplesFloodInEachSecond() {
         assertThat(admitted(-5_000_000_000L, 10_000, 1000)).isEqualTo(199);
         assertThat(admitted(-4_000_000_000L, 10_000, 1000)).isEqualTo(199);
     }
 
     @Test
-    void aHundredLinesASecondAreAllLogged() {
+    void logsAllOf100LinesPerSecond() {
         assertThat(admitted(0, 1000, 10_000_000)).isEqualTo(1000);
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** An etcd that leads asks for hashes again and again, however long they take. */
+/** An etcd leader retries hash requests regardless of how long they take. */
 class RevisionHashPageTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
@@ -36,14 +36,14 @@ class RevisionHashPageTest {
     }
 
     @Test
-    void aNodeThatEndsWaitsForNoHash() {
+    void shutdownDoesNotWaitForHash() {
         ask(page());
         readers.close();
         assertThat(answers).extracting(Page::status).containsExactly(500);
     }
 
     @Test
-    void noHashIsComputedForARequestThatWasGivenUp() {
+    void skipsHashForTimedOutRequest() {
         RevisionHashPage page = page();
         host.pause();
         ask(page);

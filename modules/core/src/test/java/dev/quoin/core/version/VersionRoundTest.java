@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Members of a version that does not know the question are known all the same, and hold the new rules back. */
+/** Tests version discovery, including early members that lack the RPC and block the new rules. */
 class VersionRoundTest {
     private static final String VERSION = "3.7.1";
 
@@ -34,7 +34,7 @@ class VersionRoundTest {
     private final PeerHub asking = member(1, true);
 
     @Test
-    void anEarlyMemberIsKnownByItsRefusal() {
+    void detectsEarlyMemberByRejectedRpc() {
         PeerHub present = member(2, true);
         PeerHub early = member(3, false);
         Map<Long, MemberVersion> versions = ask();
@@ -48,13 +48,13 @@ class VersionRoundTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsLeftOut() {
+    void omitsUnreachableMember() {
         member(2, true);
         assertThat(ask()).containsOnlyKeys(2L);
     }
 
     @Test
-    void anEtcdIsKnownByWhatItDoesNotSay() {
+    void detectsEtcdByMissingQuoinField() {
         MemberVersion etcd =
                 MemberVersion.read("{\"etcdserver\":\"3.5.33\",\"etcdcluster\":\"3.5.0\"}".getBytes(UTF_8));
         assertThat(etcd).isEqualTo(new MemberVersion("3.5.33", "3.5.0", 0, true));
@@ -91,7 +91,7 @@ class VersionRoundTest {
         return URI.create("http://m" + id + ":2380");
     }
 
-    /** Answers as the engine always has. */
+    /** Rejects RPCs with the same message as every version of the engine. */
     private static final class Engine implements PeerHandler {
         @Override
         public void received(long from, byte[] message) {}

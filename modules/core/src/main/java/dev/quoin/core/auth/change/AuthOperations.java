@@ -23,10 +23,7 @@ import dev.quoin.protocol.rpc.ResponseHeader;
 import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
 
-/**
- * The operations of the Auth service as the log carries them. All but a few need a caller who may do everything. Used
- * by the apply thread.
- */
+/** Applies the log entries of the Auth service. Most require an administrator. Used by the apply thread. */
 public final class AuthOperations {
     private final LiveRules rules;
     private final LongFunction<ResponseHeader> headers;
@@ -35,9 +32,9 @@ public final class AuthOperations {
     private final Roles roles;
 
     /**
-     * On rules and tokens.
+     * Creates the operations.
      *
-     * @param headers makes the header of a response at a revision of the store
+     * @param headers creates the response header for a store revision
      */
     public AuthOperations(LiveRules rules, Tokens tokens, LongFunction<ResponseHeader> headers) {
         this.rules = rules;
@@ -48,8 +45,8 @@ public final class AuthOperations {
     }
 
     /**
-     * Whether a field of {@code InternalRaftRequest} is an operation of this service. Protobuf's descriptors would tell
-     * it too; but building them takes a tenth of a second, for which every write would wait at the first login.
+     * Returns true if a field of {@code InternalRaftRequest} is an Auth operation. Avoids protobuf's descriptors:
+     * building them takes 100 ms, which would stall all writes at the first login.
      */
     public static boolean isOne(int operation) {
         return switch (operation) {
@@ -75,12 +72,12 @@ public final class AuthOperations {
     }
 
     /**
-     * Carries an operation out.
+     * Applies an operation.
      *
-     * @param caller on whose behalf
-     * @param index of the entry in the log
+     * @param caller the user who requested it
+     * @param index the log index of the entry
      * @return the encoded response
-     * @throws dev.quoin.core.answer.RequestException when it is answered with an error; it has changed nothing then
+     * @throws dev.quoin.core.answer.RequestException if the operation fails; the state is then unchanged
      */
     public byte[] run(StoreTxn txn, int operation, ByteBuffer request, Caller caller, long index)
             throws InvalidProtocolBufferException {

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/** Names of roles, in the order in which they are stored. */
+/** Utilities for a user's sorted list of role names. */
 final class Names {
-    /** By their UTF-8 bytes. */
+    /** Orders names by their UTF-8 bytes. */
     static final Comparator<String> ORDER = (a, b) -> Arrays.compareUnsigned(a.getBytes(UTF_8), b.getBytes(UTF_8));
 
     private Names() {}

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class Roles {
     private static final Logger LOG = LoggerFactory.getLogger(Roles.class);
     private static final Comparator<ByteString> BYTES = ByteString.unsignedLexicographicalComparator();
-    /** What the role root is shown to have, though nothing of it is stored. */
+    /** The permission reported for the root role. It is not stored. */
     private static final Permission EVERYTHING = Permission.newBuilder()
             .setPermType(Permission.Type.READWRITE)
             .setRangeEnd(ByteString.copyFrom(new byte[1]))
@@ -60,7 +60,7 @@ final class Roles {
         return AuthRoleAddResponse.newBuilder().setHeader(header).build().toByteArray();
     }
 
-    /** Those who have the role lose it. */
+    /** Deletes a role and revokes it from all users. */
     byte[] delete(StoreTxn txn, AuthRoleDeleteRequest request, ResponseHeader header) {
         String name = request.getRole();
         if (rules.now().enabled() && name.equals(Grants.ROOT_ROLE)) {
@@ -109,8 +109,8 @@ final class Roles {
     }
 
     /**
-     * Only the first of several permissions that begin with the same key is looked at for the same range; so a
-     * permission may stand there twice, as it does in etcd.
+     * Adds or updates a permission. As in etcd, only the first permission with the same start key is checked for an
+     * equal range, so the list can contain a range twice.
      */
     private static List<Permission> with(List<Permission> sorted, Permission added) {
         List<Permission> all = new ArrayList<>(sorted);

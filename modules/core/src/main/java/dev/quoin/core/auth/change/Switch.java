@@ -28,7 +28,10 @@ final class Switch {
         this.tokens = tokens;
     }
 
-    /** Needs a user root that has the role root, so that somebody can turn it off again. On already, it stays on. */
+    /**
+     * Enables authentication, unless it is already enabled. Requires a root user with the root role, so that it can be
+     * disabled again.
+     */
     byte[] enable(StoreTxn txn, ResponseHeader header) {
         if (!rules.now().enabled()) {
             User root = AuthRows.user(txn.backend(), Rules.ROOT_USER);

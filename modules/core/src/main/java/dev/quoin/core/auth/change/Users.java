@@ -46,7 +46,7 @@ final class Users {
         this.tokens = tokens;
     }
 
-    /** The member that asks has checked the password already. */
+    /** Applies a login. The proposing member has already checked the password. */
     byte[] authenticate(StoreTxn txn, InternalAuthenticateRequest request, long index, ResponseHeader header) {
         if (!rules.now().enabled()) {
             throw new RequestException(EtcdError.AUTH_NOT_ENABLED);
@@ -107,9 +107,7 @@ final class Users {
                 .toByteArray();
     }
 
-    /**
-     * The role root may be granted although no such role was added. A role that the user has already changes nothing.
-     */
+    /** Grants a role. The root role can be granted without being added first. Granting a role again has no effect. */
     byte[] grantRole(StoreTxn txn, AuthUserGrantRoleRequest request, ResponseHeader header) {
         User user = require(txn, request.getUser());
         String role = request.getRole();
@@ -171,7 +169,7 @@ final class Users {
         return user;
     }
 
-    /** The member that asks sends the hash in base64; one that is not in base64 it has refused. */
+    /** Decodes a base64 password hash. The proposing member has already rejected invalid base64. */
     private static ByteString hash(String base64) {
         try {
             return ByteString.copyFrom(Base64.getDecoder().decode(base64));

@@ -1,4 +1,4 @@
-/** What the operations of the Auth service do when they are applied. */
+/** Applies the operations of the Auth service. */
 @NullMarked
 package dev.quoin.core.auth.change;
 

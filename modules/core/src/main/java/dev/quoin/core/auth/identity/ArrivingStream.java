@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream that its handler learns of only once the caller's token can be known. No message comes before that, as
- * nobody has asked for one. Used on the call's event loop.
+ * A stream that is passed to its handler only after the caller's login has been applied. No message arrives before
+ * then, because none has been requested. Used on the call's event loop.
  */
 public final class ArrivingStream implements CallListener {
     private final Call call;
@@ -17,13 +17,13 @@ public final class ArrivingStream implements CallListener {
     private boolean halfClosed;
     private boolean cancelled;
 
-    /** Of a call for a handler. */
+    /** Creates a stream that is not yet open. */
     public ArrivingStream(Call call, StreamHandler handler) {
         this.call = call;
         this.handler = handler;
     }
 
-    /** Tells the handler of it, with what has happened meanwhile. */
+    /** Opens the stream on the handler and replays an earlier half-close. Does nothing if it was cancelled. */
     public void open() {
         if (cancelled) {
             return;

@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Holds back calls whose token comes from a login that this member has not applied yet: the client logged in with
- * another member a moment ago. They go on when it is applied, or when their time is up, and then are served as they
- * are. Safe for use by any thread.
+ * Delays calls whose token comes from a login that this member has not applied yet, because the client has just logged
+ * in through another member. A call proceeds when the login is applied or its timeout expires. Thread-safe.
  */
 public final class ArrivingTokens implements AutoCloseable {
     private static final int MAX_WAITING = 4096;
@@ -25,10 +24,10 @@ public final class ArrivingTokens implements AutoCloseable {
     private List<Waiting> waiting = new ArrayList<>();
 
     /**
-     * Nobody waits yet.
+     * Creates an empty queue.
      *
-     * @param applied the index up to which this member has applied the log
-     * @param timeoutNanos how long a call may be held back
+     * @param applied supplies this member's applied index
+     * @param timeoutNanos the maximum delay of a call
      */
     public ArrivingTokens(Authentication authentication, LongSupplier applied, Host host, long timeoutNanos) {
         this.authentication = authentication;
@@ -38,15 +37,15 @@ public final class ArrivingTokens implements AutoCloseable {
         this.agent = host.startAgent("auth-arrivals", 16, () -> {});
     }
 
-    /** Whether a call's token may become known. */
+    /** Returns true if the call's token refers to a log entry that this member has not applied yet. */
     public boolean isOnItsWay(Call call) {
         return Long.compareUnsigned(authentication.knownFrom(call), applied.getAsLong()) > 0;
     }
 
     /**
-     * Runs a task on a call's event loop once its token can be known.
+     * Runs a task on the call's event loop after the login has been applied or the timeout has expired.
      *
-     * @return false when too many wait; the task will not run
+     * @return false if too many calls are waiting; the task then does not run
      */
     public boolean await(Call call, Runnable task) {
         Waiting one =
@@ -61,12 +60,12 @@ public final class ArrivingTokens implements AutoCloseable {
                 agent.schedule(LOOK_NANOS, this::look);
             }
         }
-        // It may have been applied in between.
+        // The login may have been applied since the caller checked.
         applied();
         return true;
     }
 
-    /** Entries were applied. */
+    /** Called after entries were applied. Releases the calls that were waiting for them. */
     public void applied() {
         if (anybody) {
             release();

@@ -16,16 +16,16 @@ import dev.quoin.protocol.method.EtcdMethods;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells who makes a call, and what that user may do. A token counts before a certificate, whether it is one of ours or
- * of an authentication provider. While authentication is off nobody is asked for anything. Safe for use by any thread;
- * never blocks.
+ * Identifies the caller of a call and its permissions. A token, whether issued by Quoin or by an authentication
+ * provider, takes precedence over a certificate. No credentials are required while authentication is disabled.
+ * Thread-safe; never blocks.
  */
 public final class Authentication implements Callers {
     private static final String TOKEN = "token";
     private static final String AUTHORIZATION = "authorization";
-    /** Calls that come by way of the gateway carry it; then the certificate is the gateway's and not the client's. */
+    /** The header that marks calls from the gateway. Their certificate is the gateway's, not the client's. */
     private static final String BY_GATEWAY = "grpcgateway-accept";
-    /** Health and reflection are everybody's. */
+    /** The path prefix of the health and reflection services, which need no authentication. */
     private static final String OF_GRPC = "/grpc.";
 
     private final LiveRules rules;
@@ -33,18 +33,18 @@ public final class Authentication implements Callers {
     private final ProviderTokens others = new ProviderTokens();
     private volatile Caller root = Caller.ANONYMOUS;
 
-    /** With what is known of users. */
+    /** Creates an authenticator that uses the given rules and tokens. */
     public Authentication(LiveRules rules, Tokens tokens) {
         this.rules = rules;
         this.tokens = tokens;
     }
 
-    /** Whether requests are checked at all. */
+    /** Returns true if authentication is enabled. */
     public boolean isOn() {
         return rules.now().enabled();
     }
 
-    /** The auth revision now. */
+    /** Returns the current auth revision. */
     public long revision() {
         return rules.now().revision();
     }
@@ -72,7 +72,7 @@ public final class Authentication implements Callers {
         return caller;
     }
 
-    /** Logging in is for those whose token has ended, too. */
+    /** Returns true if a method needs no credentials. A client with an expired token must be able to log in. */
     private static boolean isEverybodys(String method) {
         return method.startsWith(OF_GRPC) || method.equals(EtcdMethods.AUTHENTICATE.path());
     }
@@ -93,17 +93,16 @@ public final class Authentication implements Callers {
     }
 
     /**
-     * The index up to which this member must have applied the log before it can know a call's token; 0 when it can tell
-     * already.
+     * Returns the index that this member must apply before it can check the call's token, or 0 if it can check it now.
      */
     long knownFrom(Call call) {
         String token = isOn() ? token(call) : null;
         long from = token == null ? 0 : tokens.knownFrom(token);
-        // A provider's token may look like one of ours.
+        // A provider's token may look like a simple token.
         return from == 0 || call.identity().isByToken() ? 0 : from;
     }
 
-    /** The user that this member is when it asks of its own accord. */
+    /** Returns the caller for requests that this member makes on its own behalf. */
     public Caller root() {
         Rules now = rules.now();
         if (!now.enabled()) {
@@ -128,9 +127,9 @@ public final class Authentication implements Callers {
     }
 
     /**
-     * Reading a range.
+     * Requires read permission on a range.
      *
-     * @throws RequestException when it is not permitted
+     * @throws RequestException if the caller lacks it
      */
     public void requireRead(Call call, KeyRange range) {
         if (isOn()) {
@@ -138,7 +137,7 @@ public final class Authentication implements Callers {
         }
     }
 
-    /** Why a range may not be watched, in the words that etcd cancels a watch with; null when it may. */
+    /** Returns etcd's cancel reason if the caller may not watch the range, or null if it may. */
     public @Nullable String watchRefusal(Call call, KeyRange range) {
         try {
             requireRead(call, range);

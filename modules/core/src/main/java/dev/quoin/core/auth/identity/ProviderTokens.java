@@ -7,21 +7,20 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens that stand for users by the word of an authentication provider. The provider is asked at every call. What is
- * remembered is which tokens were its own: for them nobody looks first whether they are ours, which may cost the check
- * of a signature. Each token has one place, which a later one may take, so that the memory is bounded. Safe for use by
- * any thread; never blocks.
+ * Caches which tokens belong to an authentication provider. The provider is still consulted on every call; a hit only
+ * skips the check for a Quoin token, which can cost a signature verification. The cache is direct-mapped, so its memory
+ * is bounded. Thread-safe; never blocks.
  */
 final class ProviderTokens {
     private static final int PLACES = 1 << 10;
-    /** Longer ones are not remembered. */
+    /** Longer tokens are not cached. */
     private static final int MAX_LENGTH = 4 << 10;
 
     private final AtomicReferenceArray<@Nullable Entry> places = new AtomicReferenceArray<>(PLACES);
 
     private record Entry(String token, Caller caller) {}
 
-    /** Whom a token stands for that was the provider's before; null for all others, and for one that has ended. */
+    /** Returns the caller for a cached provider token, or null if the token is not cached or has expired. */
     @Nullable
     Caller find(Call call, String token, long revision) {
         Entry entry = places.get(place(token));
@@ -37,7 +36,7 @@ final class ProviderTokens {
                 : ask(call, token, revision);
     }
 
-    /** Whom a call's token stands for, as the provider says; null where it does not know it. */
+    /** Returns the caller that the provider reports for a token, or null if the provider does not accept it. */
     @Nullable
     Caller ask(Call call, String token, long revision) {
         Identity identity = call.identity();

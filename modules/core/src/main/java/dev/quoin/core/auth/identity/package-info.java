@@ -1,4 +1,4 @@
-/** The way from a call to a user: who makes it, and whether it is permitted. */
+/** Identifies the user who makes a call and checks that user's permissions. */
 @NullMarked
 package dev.quoin.core.auth.identity;
 

@@ -9,11 +9,11 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Makes and checks bcrypt hashes in the form {@code $2a$cost$...} that etcd stores too. Every call takes the time that
- * the cost asks for: tens of milliseconds at the default.
+ * Creates and verifies bcrypt hashes in etcd's format, {@code $2a$cost$...}. Each call takes tens of milliseconds at
+ * the default cost.
  */
 final class Bcrypt {
-    /** The longest password in UTF-8 bytes: bcrypt would not see what comes after it. */
+    /** The maximum password length in UTF-8 bytes. bcrypt ignores further bytes. */
     static final int MAX_BYTES = 72;
 
     private static final int SALT_BYTES = 16;
@@ -24,10 +24,10 @@ final class Bcrypt {
     private final byte[] nobodysHash;
 
     /**
-     * With a cost.
+     * Creates a hasher.
      *
-     * @param random numbers that nobody can guess; safe for use by any thread
-     * @param cost from 4 to 31; each step takes twice the time
+     * @param random a thread-safe, cryptographically secure generator
+     * @param cost from 4 to 31; each increment doubles the time
      */
     Bcrypt(RandomGenerator random, int cost) {
         this.random = random;
@@ -42,7 +42,7 @@ final class Bcrypt {
         return BCrypt.with(LongPasswordStrategies.none()).hash(cost, salt, password.getBytes(UTF_8));
     }
 
-    /** Whether a password is the one of a hash; something that is no hash is nobody's. */
+    /** Returns true if the password matches the hash. A malformed hash matches no password. */
     boolean matches(byte[] hash, String password) {
         byte[] bytes = password.getBytes(UTF_8);
         byte[] seen = bytes.length > MAX_BYTES ? Arrays.copyOf(bytes, MAX_BYTES) : bytes;
@@ -54,7 +54,7 @@ final class Bcrypt {
         }
     }
 
-    /** Takes the time of a check that fails, so that nobody learns by the time whether a user exists. */
+    /** Runs a dummy check, so that the response time does not reveal whether a user exists. */
     void pretend(String password) {
         matches(nobodysHash, password);
     }

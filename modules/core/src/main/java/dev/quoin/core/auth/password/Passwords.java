@@ -13,8 +13,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes and checks passwords on threads of their own, since each takes tens of milliseconds of computing. Only so many
- * wait; further ones are refused. Safe for use by any thread.
+ * Hashes and checks passwords on dedicated threads, because each operation takes tens of milliseconds of CPU time. The
+ * queues are bounded and reject tasks when full. Thread-safe.
  */
 public final class Passwords implements AutoCloseable {
     private static final int MAX_WAITING = 64;
@@ -26,8 +26,8 @@ public final class Passwords implements AutoCloseable {
     /**
      * Starts the threads.
      *
-     * @param random numbers that nobody can guess; safe for use by any thread
-     * @param options how hard hashing is, and how many may hash at a time
+     * @param random a thread-safe, cryptographically secure generator
+     * @param options the cost and the number of threads
      */
     public Passwords(Host host, RandomGenerator random, PasswordOptions options) {
         this.bcrypt = new Bcrypt(random, options.cost());
@@ -36,17 +36,17 @@ public final class Passwords implements AutoCloseable {
         }
     }
 
-    /** Whether a password is longer than bcrypt can tell apart. */
+    /** Returns true if a password exceeds bcrypt's length limit. */
     public static boolean isTooLong(String password) {
         return password.getBytes(UTF_8).length > Bcrypt.MAX_BYTES;
     }
 
     /**
-     * Hashes a password that is not too long.
+     * Hashes a password, which must not be too long.
      *
-     * @param wanted asked when its turn comes; nothing happens when it is not wanted any more
-     * @param done gets the hash, on one of the threads; must not throw
-     * @return false when too many wait; nothing happens then
+     * @param wanted checked when the task starts; the task is skipped if it returns false
+     * @param done receives the hash on a password thread; must not throw
+     * @return false if the queues are full; the task then does not run
      */
     public boolean hash(String password, BooleanSupplier wanted, Consumer<byte[]> done) {
         return offer(() -> {
@@ -59,10 +59,10 @@ public final class Passwords implements AutoCloseable {
     /**
      * Checks a password.
      *
-     * @param hash of the user, or null for a user that does not exist, which takes the same time
-     * @param wanted asked when its turn comes; nothing happens when it is not wanted any more
-     * @param done gets whether it is the right one, on one of the threads; must not throw
-     * @return false when too many wait; nothing happens then
+     * @param hash the user's hash, or null for an unknown user, whose check takes equally long
+     * @param wanted checked when the task starts; the task is skipped if it returns false
+     * @param done receives true if the password matches, on a password thread; must not throw
+     * @return false if the queues are full; the task then does not run
      */
     public boolean check(byte @Nullable [] hash, String password, BooleanSupplier wanted, Consumer<Boolean> done) {
         return offer(() -> {
@@ -80,7 +80,7 @@ public final class Passwords implements AutoCloseable {
         return bcrypt.matches(hash, password);
     }
 
-    /** Runs what takes long for other reasons, as signing does, on the same threads. */
+    /** Runs another slow task, such as signing, on the password threads. Returns false if the queues are full. */
     public boolean offer(Runnable task) {
         int first = turn.getAndIncrement();
         for (int i = 0; i < agents.size(); i++) {

@@ -1,4 +1,4 @@
-/** Hashing and checking of passwords, on threads of their own. */
+/** Password hashing and verification on dedicated threads. */
 @NullMarked
 package dev.quoin.core.auth.password;
 

@@ -7,21 +7,21 @@ import dev.quoin.protocol.error.EtcdError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authorization of a caller under some rules. Every method returns when it is permitted, and throws a
- * {@link RequestException} with the error to answer when it is not. While authentication is off all is permitted.
- * Short-lived: one for each request.
+ * Authorizes one request of a caller against a set of rules. Each {@code require} method returns normally if the action
+ * is permitted, and otherwise throws a {@link RequestException} with the error for the client. Everything is permitted
+ * while authentication is disabled.
  */
 public final class Access {
     private final Rules rules;
     private final Caller caller;
 
-    /** Of a caller under rules. */
+    /** Creates the authorization checks for a caller. */
     public Access(Rules rules, Caller caller) {
         this.rules = rules;
         this.caller = caller;
     }
 
-    /** What only users with the root role may do. */
+    /** Requires a user with the root role. */
     public void requireAdmin() {
         EtcdError refusal = adminRefusal();
         if (refusal == EtcdError.USER_NOT_FOUND) {
@@ -32,7 +32,7 @@ public final class Access {
         }
     }
 
-    /** Returns true when the caller may do everything, as everybody may while authentication is off. */
+    /** Returns true if the caller has the root role or authentication is disabled. */
     public boolean isAdmin() {
         return adminRefusal() == null;
     }
@@ -51,7 +51,7 @@ public final class Access {
         return grants.isRoot() ? null : EtcdError.PERMISSION_DENIED;
     }
 
-    /** What needs a user, whoever it is: somebody whom a token or a certificate names. */
+    /** Requires any user, identified by a token or a certificate. */
     public void requireUser() {
         if (!rules.enabled()) {
             return;
@@ -64,7 +64,7 @@ public final class Access {
         }
     }
 
-    /** Reading a range of keys. */
+    /** Requires read permission on a range. */
     public void requireRead(KeyRange range) {
         Grants grants = grants();
         if (grants != null && !grants.mayRead(range)) {
@@ -72,7 +72,7 @@ public final class Access {
         }
     }
 
-    /** Reading a key. */
+    /** Requires read permission on a key. */
     public void requireRead(byte[] key) {
         Grants grants = grants();
         if (grants != null && !grants.mayRead(key)) {
@@ -80,7 +80,7 @@ public final class Access {
         }
     }
 
-    /** Deleting a range of keys. */
+    /** Requires write permission on a range. */
     public void requireWrite(KeyRange range) {
         Grants grants = grants();
         if (grants != null && !grants.mayWrite(range)) {
@@ -88,7 +88,7 @@ public final class Access {
         }
     }
 
-    /** Setting a key. */
+    /** Requires write permission on a key. */
     public void requireWrite(byte[] key) {
         Grants grants = grants();
         if (grants != null && !grants.mayWrite(key)) {
@@ -96,14 +96,14 @@ public final class Access {
         }
     }
 
-    /** Showing what a user may do: to itself, and to those who may do everything. */
+    /** Requires permission to view a user: the caller must be that user or an administrator. */
     public void requireUserShown(String user) {
         if (!user.equals(caller.username())) {
             requireAdmin();
         }
     }
 
-    /** Showing what a role may do: to those who have it, and to those who may do everything. */
+    /** Requires permission to view a role: the caller must have that role or be an administrator. */
     public void requireRoleShown(String role) {
         Grants grants = rules.grants(caller.username());
         if (grants == null || !grants.has(role)) {
@@ -130,8 +130,8 @@ public final class Access {
     }
 
     /**
-     * The caller is no user here. Whom a provider vouches for is told so by name: the token is good, and only the user
-     * is missing. All others get etcd's error.
+     * Returns the error for a caller that is not a user of this cluster. If a provider authenticated the caller, the
+     * message says that the token is valid and names the missing user. All other callers get etcd's error.
      */
     private RequestException unknown(EtcdError usual) {
         return caller.isVouchedFor()

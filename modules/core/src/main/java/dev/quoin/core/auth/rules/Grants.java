@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What a user may do: the permissions of all its roles together. Immutable. */
+/** The combined permissions of all roles of a user. Immutable. */
 public final class Grants {
     /** The role that may do everything. */
     public static final String ROOT_ROLE = "root";
@@ -26,9 +26,9 @@ public final class Grants {
     }
 
     /**
-     * Those of a user with some roles.
+     * Combines the permissions of the given roles.
      *
-     * @param find looks a role up; null for one that is not there, which then permits nothing
+     * @param find looks up a role; returns null for a missing role, which grants nothing
      */
     public static Grants of(List<String> roles, Function<String, @Nullable Role> find) {
         List<Permission> reads = new ArrayList<>();
@@ -51,17 +51,17 @@ public final class Grants {
                 writes.add(permission);
             }
             case UNRECOGNIZED -> {
-                // A kind that is not known permits nothing.
+                // An unknown permission type grants nothing.
             }
         }
     }
 
-    /** Whether the user has a role. */
+    /** Returns true if the user has the role. */
     public boolean has(String role) {
         return roles.contains(role);
     }
 
-    /** Whether the user may do everything. */
+    /** Returns true if the user has the root role. */
     public boolean isRoot() {
         return root;
     }

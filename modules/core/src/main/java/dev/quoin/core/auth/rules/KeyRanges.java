@@ -8,14 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of keys, as sorted ranges that neither overlap nor touch: ranges that touch were made one. Immutable; asking
- * allocates nothing.
+ * A set of keys, stored as sorted ranges. Overlapping and adjacent ranges are merged. Immutable; lookups do not
+ * allocate.
  */
 final class KeyRanges {
     static final KeyRanges NONE = new KeyRanges(new byte[0][], new byte[0][]);
 
     private final byte[][] from;
-    /** The key behind the last of each range; null for no bound, which only the last range can have. */
+    /** The exclusive end of each range. Null means unbounded, which is possible only for the last range. */
     private final byte[] @Nullable [] to;
 
     private KeyRanges(byte[][] from, byte[] @Nullable [] to) {
@@ -23,13 +23,13 @@ final class KeyRanges {
         this.to = to;
     }
 
-    /** The union of what permissions name. */
+    /** Returns the union of the permissions' ranges. */
     static KeyRanges of(List<Permission> permissions) {
         List<KeyRange> ranges = new ArrayList<>();
         for (Permission permission : permissions) {
             KeyRange range = KeyRange.of(
                     permission.getKey().toByteArray(), permission.getRangeEnd().toByteArray());
-            // The empty key is no key. A permission on it, which early versions accepted, permits nothing.
+            // The empty key is invalid. Early versions accepted permissions on it; they grant nothing.
             if (range.from().length > 0 && !range.isEmpty()) {
                 ranges.add(range);
             }
@@ -64,12 +64,12 @@ final class KeyRanges {
         return Arrays.compareUnsigned(a, b) >= 0 ? a : b;
     }
 
-    /** Whether a key is in the set. */
+    /** Returns true if the set contains the key. */
     boolean contains(byte[] key) {
         return rangeOf(key) >= 0;
     }
 
-    /** Whether all keys of a range are in the set. A range without keys is in it when its first key is. */
+    /** Returns true if the set contains the whole range. An empty range is contained if its start key is. */
     boolean contains(KeyRange range) {
         int at = rangeOf(range.from());
         if (at < 0) {
@@ -80,7 +80,7 @@ final class KeyRanges {
         return range.single() || end == null || wanted != null && Arrays.compareUnsigned(wanted, end) <= 0;
     }
 
-    /** The range that a key is in, or -1. */
+    /** Returns the index of the range that contains the key, or -1. */
     private int rangeOf(byte[] key) {
         int low = 0;
         int high = from.length;

@@ -2,7 +2,7 @@ package dev.quoin.core.auth.rules;
 
 import java.util.function.Consumer;
 
-/** Looks up which keys hang on a lease. */
+/** Looks up the keys attached to a lease. */
 @FunctionalInterface
 public interface KeysOfLease {
     /** Visits the keys of a lease; none if the lease does not exist. */

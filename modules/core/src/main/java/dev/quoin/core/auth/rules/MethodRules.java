@@ -2,18 +2,19 @@ package dev.quoin.core.auth.rules;
 
 import dev.quoin.protocol.method.EtcdMethods;
 
-/** What each method needs, whatever its request says. What depends on the request is its handler's to check. */
+/**
+ * The authorization that each method requires regardless of its request. Handlers check request-specific permissions.
+ */
 public enum MethodRules {
-    /** Nothing: the method is everybody's, or its handler checks the request. */
+    /** No requirement: the method is public, or its handler checks the request. */
     NOTHING,
-    /** A user, whoever it is. */
+    /** Any authenticated user. */
     USER,
-    /** A user who may do everything. */
+    /** A user with the root role. */
     ADMIN;
 
     /**
-     * The rule for a method. It names every method, so that a new one does not compile until somebody has decided who
-     * may call it.
+     * Returns the rule for a method. The switch has no default, so a new method does not compile until it has a rule.
      */
     public static MethodRules of(EtcdMethods method) {
         return switch (method) {

@@ -11,15 +11,15 @@ import dev.quoin.protocol.rpc.TxnRequest;
 import java.util.List;
 
 /**
- * What each kind of request needs. A request is looked at as a whole, all branches of a transaction included, whichever
- * will be taken. Methods throw as those of {@link Access} do, in the order in which etcd finds the first error.
+ * The permissions that each kind of request requires. A transaction is checked in all branches, whichever is taken.
+ * Methods throw like those of {@link Access}, and run their checks in etcd's order.
  */
 public final class RequestRules {
     private RequestRules() {}
 
     /**
-     * A put: writing the key; with a lease, writing every key on it, since the new key will go when these go; with the
-     * version before in the answer, reading it.
+     * Authorizes a put. Requires write permission on the key and on every key attached to the lease, because they
+     * expire together. {@code prevKv} also requires read permission on the key.
      */
     public static void put(Access access, byte[] key, long lease, boolean prevKv, KeysOfLease keysOfLease) {
         access.requireWrite(key);
@@ -29,19 +29,19 @@ public final class RequestRules {
         }
     }
 
-    /** Hanging a key on a lease, renewing it, or revoking it: writing every key that hangs on it. */
+    /** Authorizes attaching to, renewing or revoking a lease. Requires write permission on every attached key. */
     public static void lease(Access access, long lease, KeysOfLease keysOfLease) {
         if (lease != 0 && !access.isAdmin()) {
             keysOfLease.forEach(lease, access::requireWrite);
         }
     }
 
-    /** A deletion: writing the range; with the versions before in the answer, reading it. */
+    /** Authorizes a delete. Requires write permission on the range, and read permission for {@code prevKv}. */
     public static void delete(Access access, DeleteRangeRequest deletion) {
         delete(access, range(deletion.getKey(), deletion.getRangeEnd()), deletion.getPrevKv());
     }
 
-    /** A deletion of a range that is at hand already. */
+    /** Authorizes a delete whose range is already decoded. */
     public static void delete(Access access, KeyRange range, boolean prevKv) {
         access.requireWrite(range);
         if (prevKv) {
@@ -49,7 +49,9 @@ public final class RequestRules {
         }
     }
 
-    /** A transaction: reading what it compares, and what each operation of either branch needs, however deep. */
+    /**
+     * Authorizes a transaction: read permission on the compared keys, and all operations of both branches, recursively.
+     */
     public static void txn(Access access, TxnRequest txn, KeysOfLease keysOfLease) {
         for (Compare compare : txn.getCompareList()) {
             access.requireRead(range(compare.getKey(), compare.getRangeEnd()));
@@ -72,7 +74,7 @@ public final class RequestRules {
                 case REQUEST_DELETE_RANGE -> delete(access, op.getRequestDeleteRange());
                 case REQUEST_TXN -> txn(access, op.getRequestTxn(), keysOfLease);
                 case REQUEST_NOT_SET -> {
-                    // Does nothing, and is refused elsewhere.
+                    // An empty operation does nothing and is rejected elsewhere.
                 }
             }
         }

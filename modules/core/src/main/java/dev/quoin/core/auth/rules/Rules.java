@@ -6,8 +6,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may do what at one auth revision. Immutable, so that readers share it; a change makes a new one that shares what
- * stays.
+ * The permissions of all users at one auth revision. Immutable, so readers can share it. A change creates a new
+ * instance that shares the unchanged grants.
  */
 public final class Rules {
     /** The user that cannot be removed while authentication is on. */
@@ -19,34 +19,37 @@ public final class Rules {
     private final long revision;
     private final Map<String, Grants> users;
 
-    /** With users by name; the map must not change any more. */
+    /** Creates rules from the grants by user name. The caller must not modify the map afterwards. */
     public Rules(boolean enabled, long revision, Map<String, Grants> users) {
         this.enabled = enabled;
         this.revision = revision;
         this.users = users;
     }
 
-    /** Whether requests are checked at all. */
+    /** Returns true if authentication is enabled. */
     public boolean enabled() {
         return enabled;
     }
 
-    /** Grows with every change of users, roles and permissions, and when authentication is turned off. */
+    /**
+     * Returns the auth revision. It increases when users, roles or permissions change, and when authentication is
+     * disabled.
+     */
     public long revision() {
         return revision;
     }
 
-    /** What a user may do, or null where there is no such user. */
+    /** Returns the grants of a user, or null if the user does not exist. */
     public @Nullable Grants grants(String user) {
         return users.get(user);
     }
 
-    /** The same users with authentication on or off, at a revision. */
+    /** Returns a copy with authentication enabled or disabled, at a new revision. */
     public Rules switched(boolean on, long newRevision) {
         return new Rules(on, newRevision, users);
     }
 
-    /** With a user added or replaced, or removed when the grants are null. */
+    /** Returns a copy with a user added or replaced, or removed if {@code grants} is null. */
     public Rules with(String user, @Nullable Grants grants, long newRevision) {
         Map<String, Grants> changed = new HashMap<>(users);
         if (grants == null) {
@@ -57,7 +60,7 @@ public final class Rules {
         return new Rules(enabled, newRevision, changed);
     }
 
-    /** With what every user of a role may do worked out anew. */
+    /** Returns a copy with the grants recomputed for every user who has the role. */
     public Rules withRole(String role, Function<String, Grants> anew, long newRevision) {
         Map<String, Grants> changed = new HashMap<>(users);
         changed.replaceAll((user, grants) -> grants.has(role) ? anew.apply(user) : grants);

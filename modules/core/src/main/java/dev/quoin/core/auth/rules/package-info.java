@@ -1,4 +1,4 @@
-/** Who may do what, as an immutable picture per auth revision, and the check of each kind of request against it. */
+/** An immutable snapshot of the permissions at each auth revision, and the authorization of requests against it. */
 @NullMarked
 package dev.quoin.core.auth.rules;
 

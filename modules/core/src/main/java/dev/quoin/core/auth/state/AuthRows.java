@@ -32,7 +32,7 @@ public final class AuthRows {
 
     private AuthRows() {}
 
-    /** Whether authentication is on. */
+    /** Returns true if authentication is enabled. */
     public static boolean enabled(ReadView view) {
         ByteBuffer value = view.get(Tables.AUTH, ENABLED);
         return value != null && value.remaining() == 1 && value.get(value.position()) == ON[0];
@@ -43,7 +43,7 @@ public final class AuthRows {
         txn.put(Tables.AUTH, ENABLED, on ? ON : OFF);
     }
 
-    /** The auth revision; the first one while nothing has changed. */
+    /** Returns the auth revision, or the first revision if none is stored. */
     public static long revision(ReadView view) {
         ByteBuffer value = view.get(Tables.AUTH, REVISION);
         if (value == null) {
@@ -62,12 +62,12 @@ public final class AuthRows {
         txn.put(Tables.AUTH, REVISION, Keys.ofLong(revision));
     }
 
-    /** A user, or null. */
+    /** Returns a user, or null if it does not exist. */
     public static @Nullable User user(ReadView view, String name) {
         return row(view, Tables.AUTH_USER, name, User.parser());
     }
 
-    /** All users, in the order of their names' bytes. */
+    /** Returns all users, sorted by the bytes of their names. */
     public static List<User> users(ReadView view) {
         return rows(view, Tables.AUTH_USER, User.parser());
     }
@@ -82,12 +82,12 @@ public final class AuthRows {
         txn.delete(Tables.AUTH_USER, name.getBytes(UTF_8));
     }
 
-    /** A role, or null. */
+    /** Returns a role, or null if it does not exist. */
     public static @Nullable Role role(ReadView view, String name) {
         return row(view, Tables.AUTH_ROLE, name, Role.parser());
     }
 
-    /** All roles, in the order of their names' bytes. */
+    /** Returns all roles, sorted by the bytes of their names. */
     public static List<Role> roles(ReadView view) {
         return rows(view, Tables.AUTH_ROLE, Role.parser());
     }
@@ -104,7 +104,7 @@ public final class AuthRows {
 
     private static <T> @Nullable T row(ReadView view, Table table, String name, Parser<T> parser) {
         byte[] key = name.getBytes(UTF_8);
-        // The empty name is no key of a table, and nobody's name.
+        // An empty name is neither a valid table key nor a valid user or role name.
         ByteBuffer found = key.length == 0 ? null : view.get(table, key);
         return found == null ? null : parse(table, found, parser);
     }

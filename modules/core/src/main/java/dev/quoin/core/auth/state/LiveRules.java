@@ -10,44 +10,44 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules in force, kept in memory. The apply thread replaces them in the course of the operation that changes them,
- * so that the next operation of the batch is held against the new ones. Any thread reads them; it may see a change a
- * moment before the data of the same batch, and never after.
+ * The current rules, kept in memory. The apply thread replaces them during the operation that changes them, so the next
+ * operation of the batch is checked against the new rules. Any thread may read them. A reader can see a change shortly
+ * before the data of the same batch, but never after it.
  */
 public final class LiveRules {
     private volatile Rules rules;
 
-    /** Those that follow from what is stored. */
+    /** Loads the rules from the stored state. */
     public LiveRules(ReadView view) {
         this.rules = read(view);
     }
 
-    /** The rules now. */
+    /** Returns the current rules. */
     public Rules now() {
         return rules;
     }
 
-    /** Follows from what is stored anew: another state has taken the place of the old one. */
+    /** Reloads the rules after the state has been replaced. */
     public void reload(ReadView view) {
         rules = read(view);
     }
 
-    /** Authentication is on or off from now on. */
+    /** Records that authentication was enabled or disabled. */
     public void switched(boolean on, long revision) {
         rules = rules.switched(on, revision);
     }
 
-    /** A user was added or changed, or removed when null. */
+    /** Records that a user was added or changed, or removed if {@code user} is null. */
     public void userChanged(ReadView view, String name, @Nullable User user, long revision) {
         rules = rules.with(name, user == null ? null : grants(view, user.getRolesList()), revision);
     }
 
-    /** A role was added: nobody has it yet. */
+    /** Records that a role was added. No user has it yet, so only the revision changes. */
     public void roleAdded(long revision) {
         rules = rules.switched(rules.enabled(), revision);
     }
 
-    /** The permissions of a role have changed, or it was taken from all who had it. */
+    /** Records that a role's permissions changed or that the role was deleted. */
     public void roleChanged(ReadView view, String role, long revision) {
         rules = rules.withRole(role, user -> grants(view, rolesOf(view, user)), revision);
     }

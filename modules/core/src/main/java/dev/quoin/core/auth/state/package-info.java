@@ -1,4 +1,4 @@
-/** Users and roles as they are stored, and the rules that follow from them, kept in memory. */
+/** The stored users and roles, and the in-memory rules derived from them. */
 @NullMarked
 package dev.quoin.core.auth.state;
 

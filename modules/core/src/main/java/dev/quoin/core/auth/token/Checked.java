@@ -3,11 +3,11 @@ package dev.quoin.core.auth.token;
 import dev.quoin.core.caller.Caller;
 
 /**
- * What a token whose signature was checked says.
+ * The claims of a token whose signature has been verified.
  *
- * @param caller for whom it stands
- * @param begin the first second since 1970 in which it is valid
- * @param end the first in which it is not valid any more
- * @param with the keys that it was checked with
+ * @param caller the token's user
+ * @param begin the start of validity in epoch seconds, inclusive
+ * @param end the end of validity in epoch seconds, exclusive
+ * @param with the keys that verified the signature
  */
 record Checked(Caller caller, long begin, long end, SigningKeys with) {}

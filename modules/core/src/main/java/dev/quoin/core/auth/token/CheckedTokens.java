@@ -5,9 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens whose signatures were checked lately, so that a client's next requests need no check. Two generations:
- * when the young one is full it becomes the old one, and what was not used since is forgotten. Safe for use by any
- * thread.
+ * Caches recently verified tokens, so that a client's next requests skip signature verification. When the young
+ * generation is full, it replaces the old one, which evicts the tokens not used since the last rotation. Thread-safe.
  */
 final class CheckedTokens {
     private static final int MAX_YOUNG = 4096;

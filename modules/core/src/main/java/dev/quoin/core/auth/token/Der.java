@@ -2,7 +2,7 @@ package dev.quoin.core.auth.token;
 
 import java.io.ByteArrayOutputStream;
 
-/** The little of DER that turns the older forms of private keys into the one that the JDK reads. */
+/** A minimal DER encoder that converts legacy private key formats to PKCS #8, which the JDK reads. */
 final class Der {
     private static final int SEQUENCE = 0x30;
     private static final int OCTETS = 0x04;
@@ -10,7 +10,7 @@ final class Der {
 
     private Der() {}
 
-    /** A PKCS #8 key: version, algorithm, and the key in its own form. */
+    /** Encodes a PKCS #8 key: the version, the algorithm and the key in its native format. */
     static byte[] privateKeyInfo(byte[] algorithm, byte[] key) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         content.writeBytes(VERSION_0);

@@ -14,7 +14,7 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.util.Set;
 
-/** Ed25519 by the JDK, for the library that has it only by way of another one. */
+/** Ed25519 signatures from the JDK. The JWT library supports them only through an additional dependency. */
 final class Ed25519 {
     private static final Set<JWSAlgorithm> METHODS = Set.of(JWSAlgorithm.EdDSA);
 
@@ -46,7 +46,7 @@ final class Ed25519 {
         }
     }
 
-    /** Checks signatures by the public key. */
+    /** Verifies signatures with the public key. */
     static final class Verifier extends BaseJWSProvider implements JWSVerifier {
         private final PublicKey key;
 
@@ -68,7 +68,7 @@ final class Ed25519 {
         }
     }
 
-    /** Checks signatures by the private key alone: the same input always has the same signature. */
+    /** Verifies a signature with only the private key, by signing again. Ed25519 is deterministic. */
     static final class Resigner extends BaseJWSProvider implements JWSVerifier {
         private final PrivateKey key;
 

@@ -13,12 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How JSON web tokens are signed.
+ * Options for signing JSON Web Tokens.
  *
  * @param method the name of the algorithm
- * @param publicKey the file of the keys that check signatures, or null; one of them belongs to the private key
- * @param privateKey the file of the key that makes them, or null for a member that only checks
- * @param ttl how long a token lives
+ * @param publicKey the file of verification keys, or null; one of them must match the private key
+ * @param privateKey the file of the signing key, or null if this member only verifies tokens
+ * @param ttl the lifetime of a token
  */
 public record JwtOptions(
         String method, @Nullable Path publicKey, @Nullable Path privateKey, Duration ttl) {
@@ -41,7 +41,7 @@ public record JwtOptions(
             .toList();
     private static final List<String> KNOWN = List.of("sign-method", "pub-key", "priv-key", "ttl");
 
-    /** As {@code --auth-token} names them. */
+    /** Parses the options of {@code --auth-token}. */
     static JwtOptions of(Map<String, String> options) {
         options.keySet().stream()
                 .filter(name -> !KNOWN.contains(name))
@@ -53,7 +53,6 @@ public record JwtOptions(
                 ttl(options.getOrDefault("ttl", "")));
     }
 
-    /** The algorithm. */
     JWSAlgorithm algorithm() {
         return JWSAlgorithm.parse(method);
     }

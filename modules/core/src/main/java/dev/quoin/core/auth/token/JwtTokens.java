@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signed tokens that say for whom they stand, at which auth revision they were made, and until when they are valid.
- * Nothing is remembered of them but what was checked lately.
+ * Signed tokens that carry the user, the auth revision at issue and the expiry time. The only state is a cache of
+ * recently verified tokens.
  */
 final class JwtTokens implements Tokens {
     private static final Logger LOG = LoggerFactory.getLogger(JwtTokens.class);
@@ -129,17 +129,17 @@ final class JwtTokens implements Tokens {
 
     @Override
     public void enabled() {
-        // Nothing is remembered.
+        // There is no state to update.
     }
 
     @Override
     public void disabled() {
-        // Tokens are valid until they end; their revision is an old one by then.
+        // Tokens remain valid until they expire, but their auth revision is now stale.
     }
 
     @Override
     public void invalidate(String user) {
-        // The change of the user has made a new auth revision, which makes the token's an old one.
+        // Changing the user advanced the auth revision, so the token's revision is stale.
     }
 
     @Override

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys in their files. The files are read again every few seconds; new keys take the place of the old ones when
- * they can be used, and until then the old ones stay. Safe for use by any thread.
+ * Loads the signing keys and rereads their files every 10 seconds. The old keys stay in use until the files contain
+ * usable new ones. Thread-safe.
  */
 final class KeyFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KeyFiles.class);
@@ -32,9 +32,9 @@ final class KeyFiles implements AutoCloseable {
     private byte @Nullable [] privateContent;
 
     /**
-     * Reads them.
+     * Loads the keys.
      *
-     * @throws ConfigException when they cannot be used
+     * @throws ConfigException if they are unusable
      */
     KeyFiles(Host host, JwtOptions options) {
         this.disk = host.disk();
@@ -72,7 +72,10 @@ final class KeyFiles implements AutoCloseable {
         reader.schedule(LOOK_NANOS, this::look);
     }
 
-    /** Of two files that are replaced one after the other, the first alone does not match: the next look finds both. */
+    /**
+     * Switches to new keys. If only one of the two files has been replaced, they do not match, and the next poll
+     * retries.
+     */
     private void take(byte @Nullable [] newPublic, byte @Nullable [] newPrivate) {
         try {
             keys = SigningKeys.of(options.algorithm(), newPublic, newPrivate);

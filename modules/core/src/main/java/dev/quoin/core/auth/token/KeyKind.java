@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of keys that algorithms sign with. */
+/** The key types of the signing algorithms. */
 enum KeyKind {
     /** For RS and PS. */
     RSA("RSA", "300d06092a864886f70d0101010500"),
@@ -53,16 +53,16 @@ enum KeyKind {
         return jdkName;
     }
 
-    /** The encoded identifier of the algorithm. */
+    /** Returns the DER-encoded algorithm identifier. */
     byte[] identifier() {
         return HexFormat.of().parseHex(identifier);
     }
 
     /**
-     * The public key that belongs to a private one.
+     * Derives the public key from a private key.
      *
-     * @param der the private key as the file holds it
-     * @return null for Ed25519, which can do without
+     * @param der the private key as stored in the file
+     * @return the public key, or null for Ed25519, which does not need it
      */
     @Nullable
     PublicKey derive(KeyFactory factory, PrivateKey key, byte[] der) throws GeneralSecurityException {
@@ -75,7 +75,7 @@ enum KeyKind {
         };
     }
 
-    /** A file of an elliptic curve's private key usually ends with the public one: a 4 and the point's coordinates. */
+    /** Extracts the public point that usually ends an EC private key file: the byte 4, then both coordinates. */
     private static ECPoint point(ECParameterSpec curve, byte[] der) throws GeneralSecurityException {
         int size = (curve.getCurve().getField().getFieldSize() + 7) / 8;
         int at = der.length - 2 * size;

@@ -5,7 +5,7 @@ import dev.quoin.core.caller.Caller;
 import dev.quoin.protocol.error.EtcdError;
 import org.jspecify.annotations.Nullable;
 
-/** No tokens at all: users are known by certificates only, and nobody logs in. */
+/** Disables tokens. Users are identified only by certificates, and every login fails. */
 final class NoTokens implements Tokens {
     @Override
     public String draw() {
@@ -34,21 +34,21 @@ final class NoTokens implements Tokens {
 
     @Override
     public void enabled() {
-        // Nothing is remembered.
+        // There is no state to update.
     }
 
     @Override
     public void disabled() {
-        // Nothing is remembered.
+        // There is no state to update.
     }
 
     @Override
     public void invalidate(String user) {
-        // Nothing is remembered.
+        // There is no state to update.
     }
 
     @Override
     public void close() {
-        // Nothing is held.
+        // There are no resources to release.
     }
 }

@@ -17,10 +17,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An object of a PEM file: a key, or a certificate for the key in it.
+ * One object of a PEM file: a key or a certificate.
  *
- * @param type what stands in the first line, as {@code PRIVATE KEY}
- * @param der the bytes
+ * @param type the label of the first line, such as {@code PRIVATE KEY}
+ * @param der the decoded bytes
  */
 record Pem(String type, byte[] der) {
     private static final Pattern FORM =
@@ -32,10 +32,7 @@ record Pem(String type, byte[] der) {
         return parseAll(content).getFirst();
     }
 
-    /**
-     * Reads a file's content, in which there is one object at least. Headers before the base64 are skipped, and so is
-     * the section of EC parameters.
-     */
+    /** Reads all objects of a file, which must contain at least one. Skips headers and the EC parameters section. */
     static List<Pem> parseAll(byte[] content) throws GeneralSecurityException {
         List<Pem> all = new ArrayList<>();
         Matcher found = FORM.matcher(new String(content, US_ASCII));
@@ -71,9 +68,9 @@ record Pem(String type, byte[] der) {
     }
 
     /**
-     * The private key in it.
+     * Returns the private key.
      *
-     * @param algorithm the encoded identifier of the algorithm, for the forms that do not carry it: PKCS #1 and SEC 1
+     * @param algorithm the encoded algorithm identifier, for PKCS #1 and SEC 1, which do not include it
      */
     PrivateKey privateKey(KeyFactory keys, byte[] algorithm) throws GeneralSecurityException {
         return switch (type) {
@@ -84,7 +81,7 @@ record Pem(String type, byte[] der) {
         };
     }
 
-    /** The bytes are a secret. */
+    /** Omits the bytes, which are secret. */
     @Override
     public String toString() {
         return "Pem[" + type + "]";

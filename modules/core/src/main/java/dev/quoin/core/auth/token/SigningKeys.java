@@ -26,18 +26,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one algorithm, ready for use. Safe for use by any thread.
+ * The signing and verification keys of one algorithm. Thread-safe.
  *
- * @param signer makes signatures; null where only the public key is there
- * @param verifiers check them; during a rotation there are several, and one of them is enough
+ * @param signer creates signatures; null if only the public key is configured
+ * @param verifiers verify signatures; during a key rotation there are several, and one match is enough
  */
 record SigningKeys(@Nullable JWSSigner signer, List<JWSVerifier> verifiers) {
     private static final byte[] PROBE = {1, 2, 3};
 
     /**
-     * From the contents of the key files.
+     * Creates the keys from the contents of the key files.
      *
-     * @throws GeneralSecurityException when they are missing, damaged, of another algorithm, or not of one pair
+     * @throws GeneralSecurityException if the keys are missing, malformed, for another algorithm or not a pair
      */
     static SigningKeys of(JWSAlgorithm method, byte @Nullable [] publicFile, byte @Nullable [] privateFile)
             throws GeneralSecurityException {
@@ -80,7 +80,9 @@ record SigningKeys(@Nullable JWSSigner signer, List<JWSVerifier> verifiers) {
         return new SigningKeys(signer, open);
     }
 
-    /** Of a certificate's chain only the first one is for the key; who signed it must not sign tokens. */
+    /**
+     * Reads the verification keys. Uses only the first certificate of a chain, so that its issuer cannot sign tokens.
+     */
     private static List<JWSVerifier> verifiers(byte[] file, KeyFactory factory)
             throws GeneralSecurityException, JOSEException {
         List<JWSVerifier> verifiers = new ArrayList<>();
@@ -108,7 +110,7 @@ record SigningKeys(@Nullable JWSSigner signer, List<JWSVerifier> verifiers) {
         };
     }
 
-    /** Finds out at once that keys are not of one pair, or not for this algorithm. */
+    /** Fails fast if the keys are not a pair or do not fit the algorithm. */
     private void probe(JWSAlgorithm method) throws GeneralSecurityException, JOSEException {
         for (JWSVerifier verifier : verifiers) {
             if (!verifier.supportedJWSAlgorithms().contains(method)) {
@@ -127,7 +129,7 @@ record SigningKeys(@Nullable JWSSigner signer, List<JWSVerifier> verifiers) {
         }
     }
 
-    /** Whether one of the keys belongs to a signature. */
+    /** Returns true if any of the keys verifies the signature. */
     boolean verify(JWSHeader header, byte[] signed, Base64URL signature) throws JOSEException {
         for (JWSVerifier verifier : verifiers) {
             if (verifier.verify(header, signed, signature)) {
@@ -141,7 +143,7 @@ record SigningKeys(@Nullable JWSSigner signer, List<JWSVerifier> verifiers) {
         return new GeneralSecurityException("no key: " + what + " must be given");
     }
 
-    /** The keys are secrets. */
+    /** Omits the keys, which are secret. */
     @Override
     public String toString() {
         return "SigningKeys[]";

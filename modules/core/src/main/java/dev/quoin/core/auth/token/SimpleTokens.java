@@ -12,14 +12,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random tokens that every member remembers, because the login that made them went through the log. A token ends when
- * it was not used with this member for a while, when its user changes, and with the process.
+ * Random tokens that every member keeps in memory, because logins go through the log. A token becomes invalid when it
+ * has not been used on this member for its TTL, when its user is deleted or gets a new password, and when the process
+ * exits.
  */
 final class SimpleTokens implements Tokens {
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
     private static final int LENGTH = 16;
     private static final int MAX_TOKENS = 200_000;
-    /** A token that has ended is refused at once; until the next sweep it only takes memory. */
+    /** The interval between sweeps. An expired token is rejected immediately; the sweep only frees its memory. */
     private static final long SWEEP_NANOS = 10_000_000_000L;
 
     private final Clock clock;
@@ -30,10 +31,10 @@ final class SimpleTokens implements Tokens {
     private volatile boolean on;
 
     /**
-     * Begins to watch for tokens that have ended.
+     * Starts the sweep of expired tokens.
      *
-     * @param random numbers that nobody can guess; safe for use by any thread
-     * @param ttlNanos how long a token lives without being used
+     * @param random a thread-safe, cryptographically secure generator
+     * @param ttlNanos the idle time after which a token expires
      */
     SimpleTokens(Host host, RandomGenerator random, long ttlNanos, boolean enabled) {
         this.clock = host.clock();
@@ -44,7 +45,7 @@ final class SimpleTokens implements Tokens {
         sweeper.schedule(SWEEP_NANOS, this::sweep);
     }
 
-    /** Refuses while too many tokens are alive. */
+    /** Generates the random part of a token. Fails if there are too many live tokens. */
     @Override
     public String draw() {
         if (tokens.size() >= MAX_TOKENS) {
@@ -71,7 +72,7 @@ final class SimpleTokens implements Tokens {
         throw new IllegalStateException("a simple token is made by all members");
     }
 
-    /** Use prolongs a token's life. */
+    /** Looks up a token and renews its TTL. */
     @Override
     public @Nullable Caller recognise(String token, long revision) {
         Held held = tokens.get(token);
@@ -126,9 +127,7 @@ final class SimpleTokens implements Tokens {
         sweeper.close();
     }
 
-    /**
-     * A token's user, and when it ends. The caller is kept from one request to the next, so that most need no new one.
-     */
+    /** The user and expiry time of a token. Caches the caller, so that most requests do not allocate one. */
     private static final class Held {
         private final String user;
         private volatile long end;

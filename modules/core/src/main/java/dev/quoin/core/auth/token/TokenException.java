@@ -1,15 +1,15 @@
 package dev.quoin.core.auth.token;
 
-/** A token cannot be made, or tokens cannot be had as configured. */
+/** Thrown if a token cannot be issued, or the token configuration is unusable. */
 public final class TokenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** With the text that says why; no secret is in it. */
+    /** Creates an exception. The message must not contain secrets. */
     public TokenException(String text) {
         super(text);
     }
 
-    /** With a cause. */
+    /** Creates an exception with a cause. */
     public TokenException(String text, Throwable cause) {
         super(text, cause);
     }

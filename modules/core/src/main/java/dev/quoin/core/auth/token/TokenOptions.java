@@ -9,23 +9,24 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which tokens users get, as {@code --auth-token} and {@code --auth-token-ttl} say.
+ * The token type, from {@code --auth-token} and {@code --auth-token-ttl}.
  *
- * @param simpleTtl how long a simple token lives without being used; null for other kinds
- * @param jwt how tokens are signed; null for other kinds
+ * @param simpleTtl the idle time after which a simple token expires; null for other types
+ * @param jwt the signing options; null for other types
  */
 public record TokenOptions(
         @Nullable Duration simpleTtl, @Nullable JwtOptions jwt) {
-    /** How long a simple token lives unless told otherwise. */
+    /** The default TTL of a simple token. */
     public static final Duration DEFAULT_TTL = Duration.ofSeconds(300);
-    /** Simple tokens, as without any flag. */
+    /** Simple tokens with the default TTL. */
     public static final TokenOptions SIMPLE = new TokenOptions(DEFAULT_TTL, null);
 
     /**
-     * Reads the flag: a kind, then options behind commas, as {@code jwt,sign-method=RS256,pub-key=FILE,priv-key=FILE}.
+     * Parses the flag: a type and comma-separated options, such as
+     * {@code jwt,sign-method=RS256,pub-key=FILE,priv-key=FILE}.
      *
-     * @param ttl for simple tokens; zero means the default
-     * @throws ConfigException with one line that says what is wrong
+     * @param ttl the TTL of simple tokens; zero means the default
+     * @throws ConfigException with a one-line message if the flag is invalid
      */
     public static TokenOptions parse(String flag, Duration ttl) {
         String[] parts = flag.split(",", -1);
@@ -55,11 +56,11 @@ public record TokenOptions(
     }
 
     /**
-     * Begins to give out tokens.
+     * Creates the token provider.
      *
-     * @param random numbers that nobody can guess; safe for use by any thread
-     * @param enabled whether authentication is on
-     * @throws ConfigException when the key files cannot be used
+     * @param random a thread-safe, cryptographically secure generator
+     * @param enabled whether authentication is enabled
+     * @throws ConfigException if the key files are unusable
      */
     public Tokens open(Host host, RandomGenerator random, boolean enabled) {
         if (jwt != null) {

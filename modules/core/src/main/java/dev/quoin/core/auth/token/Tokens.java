@@ -3,53 +3,50 @@ package dev.quoin.core.auth.token;
 import dev.quoin.core.caller.Caller;
 import org.jspecify.annotations.Nullable;
 
-/** Tokens that stand for users. Safe for use by any thread; never blocks. */
+/** Issues and validates user tokens. Thread-safe; never blocks. */
 public interface Tokens extends AutoCloseable {
     /**
-     * Draws what goes into the log when somebody logs in.
+     * Generates the random value for a login's log entry.
      *
-     * @return what every member makes the token of, empty where it is not made from that
+     * @return the value from which every member derives the token, or empty if the token type needs none
      */
     String draw();
 
     /**
-     * A login is applied; by the apply thread.
+     * Applies a login. Called by the apply thread.
      *
-     * @param drawn what was drawn for it
-     * @param index the entry's index in the log
-     * @return the token, or empty where only the member that answers makes one: {@link #sign}
+     * @param drawn the value from {@link #draw}
+     * @param index the log index of the entry
+     * @return the token, or empty if only the responding member creates it, with {@link #sign}
      */
     String assign(String user, String drawn, long index);
 
     /**
-     * Makes the token for an answer where {@link #assign} does not. May take a while: not for event loops.
+     * Creates the token for a response if {@link #assign} returned none. Can be slow; do not call it on an event loop.
      *
-     * @throws TokenException when this member cannot make tokens
+     * @throws TokenException if this member cannot issue tokens
      */
     String sign(String user, long revision);
 
     /**
-     * Recognises a token.
+     * Validates a token.
      *
-     * @param revision the auth revision now
-     * @return for whom it stands, or null when it is not valid
+     * @param revision the current auth revision
+     * @return the token's user, or null if the token is invalid
      */
     @Nullable
     Caller recognise(String token, long revision);
 
-    /**
-     * The index of the log up to which this member must have applied before it can know a token; 0 when it can tell at
-     * once.
-     */
+    /** Returns the log index that this member must apply before it can validate a token, or 0 if it can do so now. */
     long knownFrom(String token);
 
-    /** Authentication was turned on; by the apply thread. */
+    /** Called by the apply thread when authentication is enabled. */
     void enabled();
 
-    /** Authentication was turned off: all tokens end. By the apply thread. */
+    /** Called by the apply thread when authentication is disabled. Invalidates all tokens. */
     void disabled();
 
-    /** The tokens of a user end, as far as they are remembered; by the apply thread. */
+    /** Invalidates the stored tokens of a user. Called by the apply thread. */
     void invalidate(String user);
 
     @Override

@@ -1,4 +1,4 @@
-/** Tokens that stand for a user: simple ones that members remember, and signed ones. */
+/** User tokens: simple tokens, which members keep in memory, and signed tokens. */
 @NullMarked
 package dev.quoin.core.auth.token;
 

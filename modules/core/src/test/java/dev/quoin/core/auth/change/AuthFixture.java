@@ -82,7 +82,7 @@ final class AuthFixture {
         }
     }
 
-    /** The same by root. */
+    /** Applies an operation as root. */
     @Nullable
     EtcdError apply(int operation, MessageLite request) {
         return apply(operation, request, caller("root"));
@@ -122,7 +122,7 @@ final class AuthFixture {
         }
     }
 
-    /** What would be known after a start. */
+    /** Returns the rules as they would be loaded after a restart. */
     LiveRules reopened() {
         return rules(store);
     }
@@ -189,7 +189,7 @@ final class AuthFixture {
                 Caller.ANONYMOUS);
     }
 
-    /** A user root that has the role root, and authentication on. */
+    /** Adds the root user with the root role and enables authentication. */
     AuthFixture on() {
         addUser("root");
         grantRole("root", "root");

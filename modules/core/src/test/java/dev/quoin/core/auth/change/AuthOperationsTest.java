@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Which entries of the log are the Auth service's. */
+/** Tests which log entries belong to the Auth service. */
 class AuthOperationsTest {
     @Test
-    void theyAreTheFieldsThatBeginWithAuth() {
+    void recognizesExactlyTheAuthFields() {
         List<Integer> expected = InternalRaftRequest.getDescriptor().getFields().stream()
                 .filter(field -> field.getName().startsWith("auth"))
                 .map(FieldDescriptor::getNumber)

@@ -22,12 +22,12 @@ import dev.quoin.protocol.rpc.AuthStatusResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Roles, permissions and the switch as etcd has them: its checks in its order, and what they change. */
+/** Tests that roles, permissions and enabling auth have etcd's checks, check order and effects. */
 class RolesTest {
     private final AuthFixture auth = new AuthFixture();
 
     @Test
-    void aPermissionIsReplacedOnItsRangeAndSortedByItsKey() {
+    void replacesPermissionOnSameRangeAndSortsByKey() {
         auth.addRole("r");
         assertThat(auth.grant("r", Type.READ, "b", "")).isNull();
         assertThat(auth.grant("r", Type.WRITE, "a", "b")).isNull();
@@ -55,7 +55,7 @@ class RolesTest {
     }
 
     @Test
-    void whatIsNoRangeIsNotGranted() {
+    void rejectsInvalidRange() {
         auth.addRole("r");
         assertThat(auth.grant("r", Type.READ, "", "")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
         assertThat(auth.grant("r", Type.READ, "", "\0")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
@@ -71,7 +71,7 @@ class RolesTest {
     }
 
     @Test
-    void addingAndDeleting() {
+    void addsAndDeletesRoles() {
         assertThat(auth.addRole("")).isEqualTo(EtcdError.ROLE_EMPTY);
         assertThat(auth.addRole("r")).isNull();
         assertThat(auth.addRole("r")).isEqualTo(EtcdError.ROLE_ALREADY_EXIST);
@@ -85,7 +85,7 @@ class RolesTest {
     }
 
     @Test
-    void aRoleIsShownToThoseWhoHaveIt() {
+    void showsRoleToItsHoldersAndRoot() {
         auth.on();
         auth.addRole("r");
         auth.addRole("root");

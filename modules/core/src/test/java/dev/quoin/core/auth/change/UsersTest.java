@@ -19,7 +19,7 @@ import dev.quoin.protocol.rpc.AuthUserRevokeRoleRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import org.junit.jupiter.api.Test;
 
-/** Users as etcd keeps them: its checks in its order, and what they change. */
+/** Tests that user operations have etcd's checks, check order and effects. */
 class UsersTest {
     private final AuthFixture auth = new AuthFixture();
 
@@ -77,7 +77,7 @@ class UsersTest {
     }
 
     @Test
-    void rootStaysAsLongAsAuthenticationIsOn() {
+    void protectsRootWhileAuthenticationIsEnabled() {
         auth.on();
         assertThat(delete("root")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
         assertThat(revokeRole("root", "root")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
@@ -85,7 +85,7 @@ class UsersTest {
     }
 
     @Test
-    void aTokenEndsWithItsUserAndItsPassword() {
+    void invalidatesTokenOnPasswordChangeAndUserDeletion() {
         auth.on();
         auth.addUser("u");
         assertThat(auth.logIn("u", "first")).isNull();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who makes a call: by a token of ours, by one that an authentication provider knows, or by a certificate. */
+/** Tests caller identification by a Quoin token, a provider's token and a certificate. */
 class AuthenticationTest {
     private static final Identity ALICE = new Identity("alice", Identity.TOKEN);
     private static final Identity CERTIFICATE = new Identity("carol", Identity.CERTIFICATE);
@@ -60,7 +60,7 @@ class AuthenticationTest {
     }
 
     @Test
-    void aTokenThatAProviderKnowsStandsForItsUser() {
+    void identifiesUserByProviderToken() {
         for (int i = 0; i < 3; i++) {
             Caller caller = authentication.of(call("token", "theirs", ALICE));
             assertThat(caller).isEqualTo(Caller.of("alice", 3));
@@ -72,7 +72,7 @@ class AuthenticationTest {
     }
 
     @Test
-    void ourOwnTokensAreKnownBesideThem() {
+    void acceptsOwnTokensAlongsideProviderTokens() {
         String ours = tokens.assign("bob", tokens.draw(), 7);
         authentication.of(call("token", "theirs", ALICE));
         assertThat(authentication.of(call("token", ours, Identity.anonymous()))).isEqualTo(Caller.of("bob", 3));
@@ -81,7 +81,7 @@ class AuthenticationTest {
     }
 
     @Test
-    void aTokenThatNobodyKnowsIsRefusedWhateverTheCertificateSays() {
+    void rejectsUnknownTokenEvenWithCertificate() {
         authentication.of(call("token", "theirs", ALICE));
         for (Identity identity : new Identity[] {Identity.anonymous(), CERTIFICATE}) {
             for (String token : new String[] {"theirs", "nobody's", ""}) {
@@ -94,7 +94,7 @@ class AuthenticationTest {
     }
 
     @Test
-    void aUserWhomOnlyTheProviderKnowsIsRefusedByName() {
+    void namesProviderUserMissingFromClusterInError() {
         Identity mallory = new Identity("mallory", Identity.TOKEN);
         TokenCall call = call("token", "hers", mallory);
         assertThatThrownBy(() -> authentication.access(call).requireAdmin())
@@ -110,9 +110,9 @@ class AuthenticationTest {
                 .hasMessage(EtcdError.PERMISSION_DENIED.text());
     }
 
-    /** Such a token would otherwise be held for one of a login that this member has yet to hear of. */
+    /** Otherwise the token would be mistaken for one whose login this member has not applied yet. */
     @Test
-    void aProvidersTokenThatLooksLikeOursIsNotWaitedFor() {
+    void doesNotDelayProviderTokenThatResemblesSimpleToken() {
         assertThat(authentication.knownFrom(call("token", "abc.99", ALICE))).isZero();
         assertThat(authentication.knownFrom(call("token", "abc.99", Identity.anonymous())))
                 .isEqualTo(99);

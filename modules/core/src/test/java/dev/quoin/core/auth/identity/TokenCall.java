@@ -7,7 +7,7 @@ import dev.quoin.testkit.transport.MemoryCall;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A put with headers, by whom an authentication provider says it is. It is never answered. */
+/** A put call with given headers and a given provider identity. It never receives a response. */
 final class TokenCall extends MemoryCall {
     private final Map<String, String> headers;
     private final Identity identity;
@@ -45,7 +45,7 @@ final class TokenCall extends MemoryCall {
 
     @Override
     public void request(int messages) {
-        // There is one.
+        // The call has only one message.
     }
 
     @Override

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.testkit.host.SimHost;
 import org.junit.jupiter.api.Test;
 
-/** Hashes that etcd can check, and those that etcd made. */
+/** Tests that password hashes are compatible with etcd's in both directions. */
 class BcryptTest {
     /** Made by etcd 3.5.30 with --bcrypt-cost=4. */
     private static final String OF_ETCD = "$2a$04$F5Gdk9Rmx2VAHUAE9zPuk.CtFVKKJ642f.CU1z6WNZ5NiXEq81Ls2";
@@ -16,21 +16,21 @@ class BcryptTest {
     private final Bcrypt bcrypt = new Bcrypt(SimHost.alone(1).random("salt"), 4);
 
     @Test
-    void checksWhatEtcdHashed() {
+    void verifiesHashCreatedByEtcd() {
         assertThat(matches(OF_ETCD, "päss word")).isTrue();
         assertThat(matches(OF_ETCD, "päss wore")).isFalse();
         assertThat(matches(OF_ETCD, "")).isFalse();
     }
 
     @Test
-    void seesAllOfTheLongestPassword() {
+    void comparesAll72BytesOfLongestPassword() {
         assertThat(matches(OF_ETCD_72, "x".repeat(72))).isTrue();
         assertThat(matches(OF_ETCD_72, "x".repeat(71))).isFalse();
         assertThat(matches(OF_ETCD_72, "x".repeat(71) + "y")).isFalse();
     }
 
     @Test
-    void hashesInTheFormOfEtcd() {
+    void hashesInEtcdFormat() {
         for (String password : new String[] {"secret", "", "x".repeat(71), "x".repeat(72)}) {
             String hash = new String(bcrypt.hash(password), US_ASCII);
             assertThat(hash).startsWith("$2a$04$").hasSize(60);
@@ -41,7 +41,7 @@ class BcryptTest {
     }
 
     @Test
-    void whatIsNoHashMatchesNothing() {
+    void malformedHashMatchesNoPassword() {
         assertThat(matches("", "")).isFalse();
         assertThat(matches("not a hash", "not a hash")).isFalse();
         assertThat(matches("$2a$04$short", "x")).isFalse();

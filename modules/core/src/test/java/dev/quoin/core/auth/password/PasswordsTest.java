@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Passwords are hashed elsewhere, and only so many wait for it. */
+/** Tests that passwords are hashed on dedicated threads with bounded queues. */
 class PasswordsTest {
     private final SimHost host = SimHost.alone(1);
     private final Passwords passwords = new Passwords(host, host.random("salt"), new PasswordOptions(4, 2));
 
     @Test
-    void hashesAndChecksOnThreadsOfItsOwn() {
+    void hashesAndChecksOnDedicatedThreads() {
         List<byte[]> hashes = new ArrayList<>();
         assertThat(passwords.hash("secret", () -> true, hashes::add)).isTrue();
         assertThat(hashes).isEmpty();
@@ -27,7 +27,7 @@ class PasswordsTest {
     }
 
     @Test
-    void refusesWhenTooManyWait() {
+    void rejectsTasksWhenQueuesAreFull() {
         int accepted = 0;
         while (passwords.check(null, "x", () -> true, verdict -> {})) {
             accepted++;

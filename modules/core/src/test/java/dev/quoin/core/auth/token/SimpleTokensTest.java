@@ -9,7 +9,7 @@ import dev.quoin.testkit.host.SimHost;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** How long random tokens live, and which of them a member can know. */
+/** Tests the format and lifetime of simple tokens. */
 class SimpleTokensTest {
     private final SimHost host = SimHost.alone(1);
     private final Tokens tokens =
@@ -23,7 +23,7 @@ class SimpleTokensTest {
     }
 
     @Test
-    void aTokenLivesFromUseToUse() {
+    void useRenewsTokenTtl() {
         String token = tokens.assign("u", tokens.draw(), 12);
         for (int i = 0; i < 5; i++) {
             host.simulation().runFor(Duration.ofSeconds(9));
@@ -34,7 +34,7 @@ class SimpleTokensTest {
     }
 
     @Test
-    void allTokensEndWithAuthentication() {
+    void disablingAuthenticationInvalidatesAllTokens() {
         String token = tokens.assign("u", tokens.draw(), 12);
         tokens.disabled();
         assertThat(tokens.recognise(token, 1)).isNull();
@@ -45,7 +45,7 @@ class SimpleTokensTest {
     }
 
     @Test
-    void theIndexTellsFromWhenOnATokenCanBeKnown() {
+    void readsRequiredIndexFromUnknownToken() {
         assertThat(tokens.knownFrom("abc.77")).isEqualTo(77);
         assertThat(tokens.knownFrom("abc")).isZero();
         assertThat(tokens.knownFrom("abc.x")).isZero();
@@ -55,7 +55,7 @@ class SimpleTokensTest {
     }
 
     @Test
-    void theFlagIsReadAsEtcdReadsIt() {
+    void parsesFlagAsEtcdDoes() {
         assertThat(TokenOptions.parse("simple", Duration.ZERO).simpleTtl()).isEqualTo(Duration.ofSeconds(300));
         assertThat(TokenOptions.parse("", Duration.ZERO)
                         .open(host, host.random("x"), true)
