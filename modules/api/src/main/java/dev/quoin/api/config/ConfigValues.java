@@ -11,8 +11,8 @@ import java.util.Set;
  *
  * <p>Immutable and thread-safe.
  *
- * <p>Errors: every method throws {@link IllegalArgumentException} for a key that the spec does not declare, and {@link
- * ClassCastException} for a key of another type, because both are programming errors.
+ * <p>Errors: every method throws {@link IllegalArgumentException} for a key that the spec does not declare, and
+ * {@link ClassCastException} for a key of another type, because both are programming errors.
  */
 public final class ConfigValues {
     private final ConfigSpec spec;

@@ -13,9 +13,9 @@ import java.nio.file.Path;
  * @param identity the cluster ID and member ID
  * @param bootstrap how to initialize an empty log or continue an existing one
  * @param stateMachine applies the committed entries
- * @param peers the peer transport. The engine starts it in {@link ConsensusNode#start} and closes it in {@link
- *     ConsensusNode#close}. An engine that sends no messages of its own also starts it, because it receives peer RPCs.
- *     The core, not the engine, maintains peer addresses with {@code setPeer} and {@code removePeer}.
+ * @param peers the peer transport. The engine starts it in {@link ConsensusNode#start} and closes it in
+ *     {@link ConsensusNode#close}. An engine that sends no messages of its own also starts it, because it receives peer
+ *     RPCs. The core, not the engine, maintains peer addresses with {@code setPeer} and {@code removePeer}.
  */
 public record ConsensusContext(
         Host host,

@@ -54,9 +54,9 @@ public interface ConsensusNode extends AutoCloseable {
     void readBarrier(Completion<Long> done);
 
     /**
-     * Requests the index that the state machine must have applied before a local read is linearizable. Unlike {@link
-     * #readBarrier}, this leaves waiting for the state machine to the caller. A read can therefore start without the
-     * engine's threads once its index is applied, and a leader that is busy applying can still renew leases.
+     * Requests the index that the state machine must have applied before a local read is linearizable. Unlike
+     * {@link #readBarrier}, this leaves waiting for the state machine to the caller. A read can therefore start without
+     * the engine's threads once its index is applied, and a leader that is busy applying can still renew leases.
      *
      * <p>Blocks: no.
      *
@@ -105,8 +105,8 @@ public interface ConsensusNode extends AutoCloseable {
      * <p>Blocks: no.
      *
      * @param done is called once that member is the leader; fails with {@code BAD_TRANSFEREE} if it is not a voter or
-     *     does not take over within an election timeout (this member then remains the leader), and with {@code
-     *     UNSUPPORTED} without {@link ConsensusCapability#LEADER_TRANSFER}
+     *     does not take over within an election timeout (this member then remains the leader), and with
+     *     {@code UNSUPPORTED} without {@link ConsensusCapability#LEADER_TRANSFER}
      */
     void transferLeader(long memberId, Completion<Void> done);
 

@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * The state that the log is applied to.
  *
- * <p>Thread: one agent of the engine, the apply thread, calls all methods but seven. The engine calls {@link
- * #appliedIndex} and {@link #membership} from {@link ConsensusProvider#open} on, before it applies anything; {@link
- * #leaderChanged}, {@link #progress}, {@link #stagesSnapshots}, {@link #contextForEtcd} and {@link #commandForEtcd}
- * have rules of their own.
+ * <p>Thread: one agent of the engine, the apply thread, calls all methods but seven. The engine calls
+ * {@link #appliedIndex} and {@link #membership} from {@link ConsensusProvider#open} on, before it applies anything;
+ * {@link #leaderChanged}, {@link #progress}, {@link #stagesSnapshots}, {@link #contextForEtcd} and
+ * {@link #commandForEtcd} have rules of their own.
  *
  * <p>Blocks: every method may, except {@link #leaderChanged}; the engine applies nothing meanwhile.
  *

@@ -34,9 +34,9 @@ public interface SharedLog extends AutoCloseable {
      *     no new ones.
      * @param records at least one, each non-empty; neither the list nor the arrays may be modified afterwards
      * @param done receives the position of the last record; fails with {@code IO} if it is certain that nothing was
-     *     appended, with {@code TIMEOUT} if the outcome is unknown, with {@code CORRUPT} if the log ends before {@code
-     *     known} (nothing was appended), with {@code UNSUPPORTED} while the service is configured so that it may lose
-     *     acknowledged writes (nothing was appended), and with {@code STOPPED} after close
+     *     appended, with {@code TIMEOUT} if the outcome is unknown, with {@code CORRUPT} if the log ends before
+     *     {@code known} (nothing was appended), with {@code UNSUPPORTED} while the service is configured so that it may
+     *     lose acknowledged writes (nothing was appended), and with {@code STOPPED} after close
      */
     void append(long known, List<byte[]> records, Completion<Long> done);
 

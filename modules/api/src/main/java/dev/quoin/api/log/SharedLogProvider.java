@@ -6,8 +6,8 @@ import dev.quoin.api.config.ConfigValues;
 /** The extension point for logs that are kept outside the cluster. */
 public interface SharedLogProvider extends Provider {
     /**
-     * Opens the log, creating it if it does not exist. The service need not be reachable: calls then fail with {@code
-     * IO} until it is.
+     * Opens the log, creating it if it does not exist. The service need not be reachable: calls then fail with
+     * {@code IO} until it is.
      *
      * <p>Thread: the thread that starts the node.
      *

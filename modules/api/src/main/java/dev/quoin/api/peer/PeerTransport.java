@@ -102,8 +102,8 @@ public interface PeerTransport extends AutoCloseable {
      * supports only its native protocol fails with {@code UNSUPPORTED}.
      *
      * @param peer the target URL, which need not be a member's URL yet
-     * @param done is called by a thread of the transport: with the response, whatever its status, or as for {@link
-     *     #call}
+     * @param done is called by a thread of the transport: with the response, whatever its status, or as for
+     *     {@link #call}
      */
     default void request(URI peer, PeerRequest request, Completion<PeerResponse> done) {
         done.failed(new ClusterException(

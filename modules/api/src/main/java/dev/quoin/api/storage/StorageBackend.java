@@ -95,8 +95,8 @@ public interface StorageBackend extends AutoCloseable {
     StorageStats stats();
 
     /**
-     * Copies a state that is durable when the call returns, not older than the last sync, into a new directory. {@code
-     * open} can start from the copy.
+     * Copies a state that is durable when the call returns, not older than the last sync, into a new directory.
+     * {@code open} can start from the copy.
      *
      * <p>Blocks: until the copy is durable. Reads and commits continue.
      *

@@ -120,8 +120,8 @@ public interface Call {
     void close(StatusCode code, String message);
 
     /**
-     * Returns true if enough buffered output has drained that more should be sent. Otherwise {@link
-     * CallListener#onReady} signals when it has. A message counts as buffered from {@code send} on.
+     * Returns true if enough buffered output has drained that more should be sent. Otherwise
+     * {@link CallListener#onReady} signals when it has. A message counts as buffered from {@code send} on.
      *
      * <p>In a unary call that has sent nothing, false means that memory for large responses is low: a large response
      * should be sent with {@link #sendInPieces} instead of being built in memory.

@@ -95,8 +95,8 @@ public record ListenUrl(URI url, Scheme scheme) {
     }
 
     /**
-     * Returns the path of a Unix domain socket. As in etcd, host and port are part of the file's name: {@code
-     * unix://localhost:2379} is the file {@code localhost:2379}.
+     * Returns the path of a Unix domain socket. As in etcd, host and port are part of the file's name:
+     * {@code unix://localhost:2379} is the file {@code localhost:2379}.
      */
     public String path() {
         String authority = url.getRawAuthority() == null ? "" : url.getRawAuthority();

@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * The limits of a client transport.
  *
- * @param maxMessageBytes the size of the largest request message, in bytes; a larger one is refused with {@link
- *     StatusCode#RESOURCE_EXHAUSTED}
+ * @param maxMessageBytes the size of the largest request message, in bytes; a larger one is refused with
+ *     {@link StatusCode#RESOURCE_EXHAUSTED}
  * @param maxConcurrentStreams the maximum number of concurrent calls on one connection
  * @param keepAliveMinTime a client that pings more often than this is disconnected
  * @param keepAliveInterval the time that a connection is idle before the server pings it; zero for never

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that a node admits exactly the users that the provider recognizes by token. Skipped without {@code quoin-junit}
- * on the test path, and for providers that do not support tokens. A provider's test implements it in addition to {@link
- * AuthProviderConformance}.
+ * on the test path, and for providers that do not support tokens. A provider's test implements it in addition to
+ * {@link AuthProviderConformance}.
  */
 public interface LoginCases extends AuthSubject {
     /** The header in which HTTP clients send the token. */

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The conformance kit for peer transports that support etcd's peer protocol. Extend it in addition to {@link
- * PeerTransportConformance}, and name the provider. {@code docs/spi/transports.md} has the rules.
+ * The conformance kit for peer transports that support etcd's peer protocol. Extend it in addition to
+ * {@link PeerTransportConformance}, and name the provider. {@code docs/spi/transports.md} has the rules.
  */
 public abstract class EtcdLanguageConformance {
     private static final long CLUSTER = PeerHarness.CLUSTER;
