@@ -132,9 +132,6 @@ public final class HashKeeper implements AutoCloseable {
         } finally {
             end(point, state, hash, host.clock().nanoTime() - begun, compaction);
         }
-        if (compaction && hash != null) {
-            compactions.accept(hash);
-        }
     }
 
     private synchronized void end(
@@ -145,6 +142,7 @@ public final class HashKeeper implements AutoCloseable {
             known.put(point, new HashAnswer(HashAnswer.State.KNOWN, hash.hash()));
             if (compaction) {
                 lastCompaction = point;
+                compactions.accept(hash);
             }
             if (known.size() > KEPT) {
                 known.remove(known.keySet().iterator().next());
