@@ -1,5 +1,6 @@
 package dev.quoin.tests.distribution;
 
+import java.util.concurrent.locks.LockSupport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.protocol.internal.InternalRaftRequest;
@@ -67,10 +68,17 @@ class LogDumpIT {
                 "--raft-segment-bytes=64KiB",
                 "--max-wals=4"))) {
             String value = "v".repeat(300);
-            awaitPuts(node, value, () -> hasOldSegments(data));
+            // Fewer than four segments. More puts could outrun the first trim, which would then delete a segment.
+            for (int i = 0; i < 400; i++) {
+                node.put("more", value);
+            }
+            long since = System.nanoTime();
+            while (!hasOldSegments(data)) {
+                assertThat(System.nanoTime() - since).isLessThan(PATIENCE_NANOS);
+                LockSupport.parkNanos(20_000_000);
+            }
             assertThat(firstIndex(data)).isEqualTo(1);
-            awaitPuts(node, value, () -> firstIndex(data) > 100);
-            assertThat(hasOldSegments(data)).isTrue();
+            awaitPuts(node, value, () -> firstIndex(data) > 100 && hasOldSegments(data));
         }
     }
 
