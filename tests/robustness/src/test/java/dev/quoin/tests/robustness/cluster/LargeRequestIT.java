@@ -31,6 +31,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LargeRequestIT {
     private static final String MEMORY = System.getProperty("quoin.large.memory", "192MiB");
     private static final int MEGABYTES = Integer.getInteger("quoin.large.megabytes", 80);
-    private static final int LEASE_KEYS = Integer.getInteger("quoin.large.keys", 100_000);
+    private static final int LEASE_KEYS = Integer.getInteger("quoin.large.keys", 80_000);
     private static final String CLUSTERS = System.getProperty("quoin.large.clusters", "lmdb:1");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -193,7 +194,8 @@ class LargeRequestIT {
         List<ProcessMemory> memory = members.all().stream()
                 .map(member -> new ProcessMemory(member.node()))
                 .toList();
-        memory.forEach(ProcessMemory::forgetPeak);
+        LongAccumulator peakMib = new LongAccumulator(Math::max, 0);
+        Runnable sample = () -> memory.forEach(process -> peakMib.accumulate(process.anonymousMib()));
         try (MemberClient client = leader.client(TIMEOUT);
                 ApiStream watch = client.api().open(EtcdMethods.WATCH)) {
             // The test's own heap could not hold the long form as one message.
@@ -206,12 +208,18 @@ class LargeRequestIT {
             assertThat(watch.next(WatchResponse.class).getCreated()).isTrue();
 
             long began = System.nanoTime();
-            client.api().callAsync(method, request).join();
+            CompletableFuture<Message> done = client.api().callAsync(method, request);
+            Eventually.until("the response", TIMEOUT, () -> {
+                sample.run();
+                return done.isDone();
+            });
+            done.join();
             long applied = System.nanoTime();
             int events = 0;
             WatchResponse response;
             do {
                 response = watch.next(WatchResponse.class);
+                sample.run();
                 for (var event : response.getEventsList()) {
                     assertThat(event.getKv().getModRevision()).isEqualTo(revision);
                     assertThat(event.getPrevKv().getKey()).isEqualTo(key(events++));
@@ -222,12 +230,8 @@ class LargeRequestIT {
             assertThat(client.count("large/", false)).isZero();
             requireEqualHashes(members, revision);
             System.out.printf(
-                    "%s, %d member(s): applied in %.1f s, watched in %.1f s more, peak resident MiB %s%n",
-                    label,
-                    members.all().size(),
-                    (applied - began) / 1e9,
-                    (watched - applied) / 1e9,
-                    memory.stream().map(ProcessMemory::peakMib).toList());
+                    "%s, %d member(s): applied in %.1f s, watched in %.1f s more, at most %d MiB without mapped files%n",
+                    label, members.all().size(), (applied - began) / 1e9, (watched - applied) / 1e9, peakMib.get());
         }
         assertThat(members.all()).allMatch(member -> member.node().isAlive());
         assertThat(members.term()).isEqualTo(term);

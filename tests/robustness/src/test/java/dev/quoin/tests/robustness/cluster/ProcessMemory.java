@@ -32,6 +32,11 @@ public final class ProcessMemory {
         }
     }
 
+    /** Returns the resident memory without mapped files, which the kernel can evict. */
+    public long anonymousMib() {
+        return mib("RssAnon:");
+    }
+
     private long mib(String field) {
         try {
             return Files.readAllLines(process.resolve("status")).stream()
