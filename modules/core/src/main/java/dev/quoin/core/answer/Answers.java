@@ -11,19 +11,19 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends answers and errors. */
+/** Sends responses and errors. */
 public final class Answers {
     private static final Logger LOG = LoggerFactory.getLogger(Answers.class);
     private static final StatusCode[] CODES = StatusCode.values();
 
     private Answers() {}
 
-    /** Answers with a message. */
+    /** Responds with a message. */
     public static void send(Call call, MessageLite message) {
         call.complete(ByteBuffer.wrap(message.toByteArray()));
     }
 
-    /** Answers with what came of a request. */
+    /** Responds with the outcome of a request. */
     public static void send(Call call, Outcome outcome) {
         byte[] response = outcome.response();
         EtcdError error = outcome.error();
@@ -34,17 +34,17 @@ public final class Answers {
         }
     }
 
-    /** Answers with an error of the API. */
+    /** Fails a call with an API error. */
     public static void fail(Call call, EtcdError error) {
         call.fail(code(error), error.text());
     }
 
-    /** The status of an error. */
+    /** Returns the gRPC status code of an error. */
     public static StatusCode code(EtcdError error) {
         return CODES[error.code()];
     }
 
-    /** Answers with whatever went wrong. */
+    /** Fails a call with the status that corresponds to an exception. */
     public static void fail(Call call, Exception cause) {
         switch (cause) {
             case RequestException e -> call.fail(code(e.error()), e.text());
@@ -62,17 +62,17 @@ public final class Answers {
         }
     }
 
-    /** The error for bytes that are not the message they should be. */
+    /** Returns the error for a request that cannot be decoded. */
     public static IllegalArgumentException undecodable(Exception cause) {
         return refusal(StatusCode.INTERNAL, "grpc: error unmarshalling request: " + cause.getMessage());
     }
 
-    /** An error for what is not served. */
+    /** Returns the error for an unimplemented feature. */
     public static IllegalArgumentException unimplemented(String text) {
         return new Refusal(StatusCode.UNIMPLEMENTED, text);
     }
 
-    /** An error with a code and text of its own. */
+    /** Returns an error with a custom status code and message. */
     public static IllegalArgumentException refusal(StatusCode code, String text) {
         return new Refusal(code, text);
     }

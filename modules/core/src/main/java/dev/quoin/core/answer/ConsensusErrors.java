@@ -3,11 +3,10 @@ package dev.quoin.core.answer;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.protocol.error.EtcdError;
 
-/** The errors of the API for the reasons of the consensus engine. */
+/** Maps failures of the consensus engine to API errors. */
 public final class ConsensusErrors {
     private ConsensusErrors() {}
 
-    /** The API's error for a reason. */
     public static EtcdError of(ClusterException.Reason reason) {
         return switch (reason) {
             case NO_LEADER -> EtcdError.NO_LEADER;

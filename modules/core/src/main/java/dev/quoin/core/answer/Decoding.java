@@ -9,7 +9,7 @@ public final class Decoding {
     /**
      * Decodes a message.
      *
-     * @throws IllegalArgumentException with the answer for bytes that are not the message they should be
+     * @throws IllegalArgumentException with the client's error if the message is malformed
      */
     public static <T> T parse(Parsing<T> parsing) {
         try {
@@ -22,7 +22,7 @@ public final class Decoding {
     /** A call of a generated parser. */
     @FunctionalInterface
     public interface Parsing<T> {
-        /** Parses. */
+        /** Parses the message. */
         T run() throws InvalidProtocolBufferException;
     }
 }

@@ -5,7 +5,7 @@ import dev.quoin.api.transport.CallListener;
 import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 
-/** The course of a stream that was ended at once. */
+/** The listener for a stream that was rejected when it opened. */
 public final class EndedStream implements CallListener {
     private static final EndedStream INSTANCE = new EndedStream();
 
@@ -23,6 +23,6 @@ public final class EndedStream implements CallListener {
 
     @Override
     public void onMessage(ByteBuffer message) {
-        // Nobody asked for it.
+        // No messages were requested.
     }
 }

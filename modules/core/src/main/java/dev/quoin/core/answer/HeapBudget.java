@@ -3,24 +3,25 @@ package dev.quoin.core.answer;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * A bound on the heap for answers that are put together there, such as sorted ones. All of them share it. Safe for use
- * by any thread.
- */
+/** A shared heap limit for responses that are assembled on the heap, such as sorted ranges. Thread-safe. */
 public final class HeapBudget {
     private final long most;
     private final AtomicLong taken = new AtomicLong();
 
-    /** @param most in bytes */
+    /** Creates a budget of {@code most} bytes. */
     public HeapBudget(long most) {
         this.most = most;
     }
 
-    /** The part of one answer. For one thread at a time. */
+    /** The memory reserved for one response. Used by one thread at a time. */
     public final class Share implements AutoCloseable {
         private long mine;
 
-        /** @throws RequestException when there is no room for so many more bytes */
+        /**
+         * Reserves more bytes.
+         *
+         * @throws RequestException if the budget is exceeded
+         */
         public void take(long bytes) {
             mine += bytes;
             if (taken.addAndGet(bytes) > most) {
@@ -28,10 +29,10 @@ public final class HeapBudget {
             }
         }
 
-        /** Gives all back. */
+        /** Releases all reserved bytes. */
         @Override
         public void close() {
-            // Most answers take nothing, and all threads share the sum.
+            // Most responses reserve nothing, so avoid contention on the shared counter.
             if (mine != 0) {
                 taken.addAndGet(-mine);
                 mine = 0;
@@ -39,7 +40,7 @@ public final class HeapBudget {
         }
     }
 
-    /** Begins an answer. */
+    /** Returns an empty reservation for one response. */
     public Share share() {
         return new Share();
     }

@@ -4,7 +4,7 @@ import dev.quoin.protocol.error.EtcdError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a request.
+ * The result of a request.
  *
  * @param response the encoded response, or null for an error
  * @param error the error, or null

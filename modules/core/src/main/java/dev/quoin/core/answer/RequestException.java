@@ -2,30 +2,30 @@ package dev.quoin.core.answer;
 
 import dev.quoin.protocol.error.EtcdError;
 
-/** A request that the store answers with an error of the API. Carries no stack: it is an answer, not a fault. */
+/** Fails a request with an API error. It has no stack trace, because it is an expected result and not a fault. */
 public final class RequestException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient EtcdError error;
 
-    /** With the error to answer. */
+    /** Creates an exception with the error's standard message. */
     public RequestException(EtcdError error) {
         super(error.text(), null, false, false);
         this.error = error;
     }
 
-    /** With an error of the API that says more than usual. */
+    /** Creates an exception with a custom message. */
     public RequestException(EtcdError error, String text) {
         super(text, null, false, false);
         this.error = error;
     }
 
-    /** The text to answer. */
+    /** Returns the message for the client. */
     public String text() {
         return String.valueOf(getMessage());
     }
 
-    /** The error to answer. */
+    /** Returns the error for the client. */
     public EtcdError error() {
         return error;
     }

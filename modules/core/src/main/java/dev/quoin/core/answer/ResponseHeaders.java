@@ -3,23 +3,19 @@ package dev.quoin.core.answer;
 import dev.quoin.core.wire.WireBuffer;
 import dev.quoin.protocol.rpc.ResponseHeader;
 
-/**
- * Writes the header that every response carries: who answers, at which revision, in which term. Safe for use by any
- * thread.
- */
+/** Encodes the header of every response: cluster ID, member ID, revision and term. Thread-safe. */
 public final class ResponseHeaders {
     private static final int CLUSTER_ID = 1;
     private static final int MEMBER_ID = 2;
     private static final int REVISION = 3;
     private static final int RAFT_TERM = 4;
-    /** The longest header: four fields of one byte of tag and a varint each. */
+    /** The maximum header size: four fields, each with a one-byte tag and a varint. */
     private static final int MAX_SIZE = 4 * 11;
 
     private final long clusterId;
     private final long memberId;
     private volatile long term;
 
-    /** For a member of a cluster. */
     public ResponseHeaders(long clusterId, long memberId) {
         this.clusterId = clusterId;
         this.memberId = memberId;
@@ -30,22 +26,20 @@ public final class ResponseHeaders {
         term = newTerm;
     }
 
-    /** The term that headers carry now. */
+    /** Returns the term that headers carry now. */
     public long term() {
         return term;
     }
 
-    /** The id of the cluster. */
     public long clusterId() {
         return clusterId;
     }
 
-    /** The id of this member. */
     public long memberId() {
         return memberId;
     }
 
-    /** An encoded header. */
+    /** Encodes a header. */
     public WireBuffer encode(long revision) {
         return new WireBuffer(MAX_SIZE)
                 .varint(CLUSTER_ID, clusterId)
@@ -54,7 +48,7 @@ public final class ResponseHeaders {
                 .varint(RAFT_TERM, term);
     }
 
-    /** A header as a message. */
+    /** Builds a header message. */
     public ResponseHeader message(long revision) {
         return ResponseHeader.newBuilder()
                 .setClusterId(clusterId)

@@ -1,4 +1,4 @@
-/** Answers to clients: response headers, errors, and calls that have ended. */
+/** Responses to clients: headers, errors, and rejected streams. */
 @NullMarked
 package dev.quoin.core.answer;
 

@@ -161,7 +161,7 @@ public final class Applier implements StateMachine {
         return store.progress();
     }
 
-    /** The size of all commands that were applied since this began; any thread. */
+    /** Returns the total size of the commands applied since startup. Thread-safe. */
     public long appliedBytes() {
         return appliedBytes;
     }
@@ -242,8 +242,9 @@ public final class Applier implements StateMachine {
     }
 
     /**
-     * An etcd of 3.5 waits for its requests to come back as it wrote them, and one of 3.7 ends itself at them. The
-     * cluster's version alone does not tell them apart: an etcd of 3.5 may come back after Quoins have raised it.
+     * Converts a command for an etcd peer. etcd 3.5 expects its requests back in the legacy format in which it proposed
+     * them, while etcd 3.7 exits on that format. The cluster version alone cannot distinguish the two, because an etcd
+     * 3.5 member may rejoin after Quoin members have raised it.
      */
     @Override
     public byte[] commandForEtcd(byte[] command, long member) {
@@ -279,7 +280,7 @@ public final class Applier implements StateMachine {
         return true;
     }
 
-    /** Whether a snapshot is on its way into the store; any thread. */
+    /** Returns true while a snapshot is being installed. Thread-safe. */
     public boolean isInstalling() {
         return installing;
     }

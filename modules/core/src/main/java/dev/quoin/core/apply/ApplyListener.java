@@ -4,30 +4,32 @@ import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.core.store.RevisionEvents;
 import java.util.List;
 
-/** Hears what the state machine has done. Must not block. */
+/** Receives notifications from the state machine. Must not block. */
 public interface ApplyListener {
     /**
-     * A batch is in the store, before its requests are answered; by the apply thread.
+     * Called on the apply thread after a batch is committed, and before its responses are sent.
      *
-     * @param revisions that it made, perhaps none
+     * @param revisions the revisions that the batch created; may be empty
      */
     void committed(List<RevisionEvents> revisions);
 
     /**
-     * The store holds the log up to this index, and the other methods have told of it. The last requests are not
-     * answered yet. By the apply thread, whenever the state machine reaches another index.
+     * Called on the apply thread whenever the applied index advances. The other callbacks for entries up to this index
+     * have already run, but the last responses have not been sent yet.
      */
     void applied(long index);
 
     /** The apply thread has begun a request that may take long. It ends with the next {@link #committed}. */
     void applyingLargeRequest();
 
-    /** A membership change was applied; by the apply thread. */
+    /** Called on the apply thread after a membership change is applied. */
     void memberChanged(MemberChange change);
 
-    /** A snapshot has taken the place of the state; by the apply thread. */
+    /** Called on the apply thread after a snapshot has replaced the state. */
     void stateReplaced();
 
-    /** This member now knows of this leader in this term, 0 for none; by one thread at a time, in order. */
+    /**
+     * Called when this member learns the leader of a term, which is 0 if there is none. Calls are serial and ordered.
+     */
     void leaderChanged(long term, long leaderId);
 }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures how long requests take to be carried out, and the batches that they share to reach the store and to be
- * answered. Names the slowest request of a batch that took too long. Used by the apply thread.
+ * Measures how long requests take to apply, and how long their batches take to commit and respond. Logs the slowest
+ * request of a slow batch. Used by the apply thread.
  */
 public final class ApplyTimes {
     private static final Logger LOG = LoggerFactory.getLogger(ApplyTimes.class);
@@ -38,10 +38,10 @@ public final class ApplyTimes {
     private @Nullable Entry slowest;
 
     /**
-     * Nothing was applied yet.
+     * Registers the metrics.
      *
-     * @param slow what takes longer is logged
-     * @param tracing gets the times of marked requests; null where nothing is traced
+     * @param slow the duration above which a batch is logged
+     * @param tracing receives the times of traced requests; null if tracing is off
      */
     public ApplyTimes(Host host, Duration slow, @Nullable Tracing tracing) {
         marks = new AppliedMarks(tracing);
@@ -69,7 +69,7 @@ public final class ApplyTimes {
         slowestNanos = -1;
     }
 
-    /** One request of the batch was carried out. */
+    /** Records that one request of the batch was applied. */
     void carriedOut(Entry entry, int operation, boolean success) {
         long now = clock.nanoTime();
         long nanos = now - mark;
@@ -81,7 +81,7 @@ public final class ApplyTimes {
         }
     }
 
-    /** The request that was carried out last is traced. */
+    /** Records that the last applied request is traced. */
     void marked(byte[] mark, boolean isAnswered) {
         marks.add(mark, isAnswered);
     }
@@ -102,7 +102,7 @@ public final class ApplyTimes {
         return there;
     }
 
-    /** All of the batch is in the store. */
+    /** Records that the batch is committed. */
     void committed() {
         long now = clock.nanoTime();
         committing = now - mark;
@@ -110,7 +110,7 @@ public final class ApplyTimes {
         applyStage.observeNanos(now - begun);
     }
 
-    /** All of the batch are answered. */
+    /** Records that all responses of the batch were sent. */
     void end(int requests) {
         long now = clock.nanoTime();
         answerStage.observeNanos(now - mark);

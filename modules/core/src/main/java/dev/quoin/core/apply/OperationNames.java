@@ -2,11 +2,11 @@ package dev.quoin.core.apply;
 
 import dev.quoin.protocol.internal.InternalRaftRequest;
 
-/** What etcd's metrics call the operations of the log. */
+/** The names of log operations in etcd's metrics. */
 final class OperationNames {
     private OperationNames() {}
 
-    /** @param operation the field of {@code InternalRaftRequest} */
+    /** Returns the name for a field number of {@code InternalRaftRequest}. */
     static String of(int operation) {
         return switch (operation) {
             case InternalRaftRequest.PUT_FIELD_NUMBER -> "Put";
@@ -32,7 +32,7 @@ final class OperationNames {
             case InternalRaftRequest.AUTH_ROLE_DELETE_FIELD_NUMBER -> "AuthRoleDelete";
             case InternalRaftRequest.AUTH_ROLE_GRANT_PERMISSION_FIELD_NUMBER -> "AuthRoleGrantPermission";
             case InternalRaftRequest.AUTH_ROLE_REVOKE_PERMISSION_FIELD_NUMBER -> "AuthRoleRevokePermission";
-            // Reads that etcd's own requests never put into the log.
+            // Read operations, which etcd never writes to the log.
             default -> "unknown";
         };
     }

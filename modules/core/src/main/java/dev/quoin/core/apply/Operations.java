@@ -48,8 +48,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What each operation of the log does. Every method carries one out in a batch and encodes the response. Used by the
- * apply thread.
+ * Implements the operations of the log. Each method applies one in a batch and encodes its response. Used by the apply
+ * thread.
  */
 public final class Operations {
     private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
@@ -68,10 +68,10 @@ public final class Operations {
     private final PutCommand put = new PutCommand();
 
     /**
-     * With what operations act on beside the batch.
+     * Creates the operations.
      *
      * @param etcds the rules of the state machine
-     * @param compacting is told of each compaction before it happens, unless it reaches into the batch under way
+     * @param compacting called before each compaction, unless its revision is in the uncommitted batch
      */
     public Operations(
             Store store,
@@ -95,7 +95,7 @@ public final class Operations {
         this.capacity = AlarmGate.of(store);
     }
 
-    /** What is kept in memory of the state is read anew. */
+    /** Reloads the state that is cached in memory. */
     void stateReplaced() {
         capacity = AlarmGate.of(store);
         try (StoreView view = store.openView()) {
@@ -105,12 +105,12 @@ public final class Operations {
     }
 
     /**
-     * Carries an operation out.
+     * Applies an operation.
      *
-     * @param asked the operation and who asked for it, as the log has them
+     * @param asked the operation and its caller, as stored in the log
      * @param index the entry's index in the log
      * @param limit bounds the stored records in the response
-     * @throws dev.quoin.core.answer.RequestException when it is answered with an error; it has changed nothing then
+     * @throws dev.quoin.core.answer.RequestException if the request fails; it has changed nothing then
      */
     byte[] run(StoreTxn txn, Envelope asked, long index, ResponseLimit limit) {
         ByteBuffer request = asked.content();
@@ -180,7 +180,7 @@ public final class Operations {
         return TxnExecution.in(txn, keys, request, limit).run(headers::encode);
     }
 
-    /** The entry that a simple token names. */
+    /** Returns the log index to embed in a simple token. */
     private long loginIndex(long index) {
         return etcds.areEtcds() ? index - 1 : index;
     }

@@ -1,7 +1,4 @@
-/**
- * The state machine: committed requests are carried out in the order of the log, in batches, and their proposers get
- * the answers.
- */
+/** The state machine, which applies committed requests in log order, in batches, and responds to their proposers. */
 @NullMarked
 package dev.quoin.core.apply;
 

@@ -5,46 +5,46 @@ import dev.quoin.api.transport.StatusCode;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Follows one call to its end. Used by one thread at a time; must not block. */
+/** Observes one call until it ends. Used by one thread at a time. Must not block. */
 public interface CallObserver {
-    /** Chooses the calls of a method that are followed. Used on event loops; must not block. */
+    /** Selects which calls of a method are observed. Used on event loops. Must not block. */
     @FunctionalInterface
     interface Source {
         /**
-         * A call has come.
+         * Called when a call arrives.
          *
-         * @param request of a unary call, to be read before this returns; null for a stream
-         * @return null when this call is not followed
+         * @param request the request of a unary call, valid only until this returns; null for a stream
+         * @return null if this call is not observed
          */
         @Nullable
         CallObserver begun(Call call, @Nullable ByteBuffer request);
     }
 
-    /** A message of a stream has come, to be read before this returns. */
+    /** Called for each message of a stream. The buffer is valid only until this returns. */
     default void received(ByteBuffer message) {}
 
-    /** The caller under whose name the call's request goes into the log; may bear a mark. */
+    /** Returns the caller to record in the log with the call's request, possibly with a trace mark. */
     default Caller asking(Caller caller) {
         return caller;
     }
 
     /**
-     * The call begins to wait.
+     * Called when the call starts to wait.
      *
-     * @param what it waits for
-     * @param then what it does afterwards
-     * @return what is to be run in place of that
+     * @param what the name of the wait
+     * @param then the task that continues the call
+     * @return the task to run instead of {@code then}
      */
     default Runnable waiting(String what, Runnable then) {
         return then;
     }
 
     /**
-     * The call ends, and its answer is about to leave.
+     * Called when the call ends, just before its response is sent.
      *
-     * @param text the error's text, empty for {@link StatusCode#OK}
-     * @param atNanos the time, on the host's clock
-     * @param nanos how long it took
+     * @param text the error message, or empty for {@link StatusCode#OK}
+     * @param atNanos the end time, on the host's clock
+     * @param nanos the duration of the call
      */
     void ended(StatusCode code, String text, long atNanos, long nanos);
 }

@@ -8,18 +8,12 @@ import dev.quoin.protocol.internal.RequestHeader;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A user, and the revision of the permission rules under which the user was recognised. Travels with a request through
- * the log.
- */
+/** A user, and the auth revision at which the user was authenticated. It is stored in the log with the request. */
 public final class Caller {
-    /** No user in particular: the client named none, or users are not enabled. */
+    /** The caller if the client sent no credentials or authentication is disabled. */
     public static final Caller ANONYMOUS = new Caller("", 0, false, null);
 
-    /**
-     * A field that etcd's {@code RequestHeader} does not have: the mark of a request that is traced. Members without
-     * traces skip it.
-     */
+    /** The private field of etcd's {@code RequestHeader} that holds the trace mark. Members without tracing skip it. */
     public static final int MARK_FIELD_NUMBER = PrivateFields.NUMBER;
 
     private final String username;
@@ -39,47 +33,49 @@ public final class Caller {
         this.headerFields = (mark == null ? fields : fields.bytes(MARK_FIELD_NUMBER, mark)).toByteArray();
     }
 
-    /** A user; worth keeping for as long as the same user asks, because the encoded form is kept with it. */
+    /** Returns a caller. Reuse it for requests of the same user, because it caches its encoded form. */
     public static Caller of(String username, long authRevision) {
         return username.isEmpty() && authRevision == 0 ? ANONYMOUS : new Caller(username, authRevision, false, null);
     }
 
-    /** A user whom the token of an authentication provider names, and who may be none of this cluster's. */
+    /** Returns a user named by an authentication provider's token. The user need not exist in this cluster. */
     public static Caller vouchedFor(String username, long authRevision) {
         return new Caller(username, authRevision, true, null);
     }
 
-    /** The same user, whose request is traced by a mark. */
+    /** Returns a copy with a trace mark. */
     public Caller marked(byte[] with) {
         return new Caller(username, authRevision, vouchedFor, with);
     }
 
-    /** The mark, or null. */
+    /** Returns the trace mark, or null. */
     public byte @Nullable [] mark() {
         return mark;
     }
 
-    /** The user's name, empty for {@link #ANONYMOUS}. */
+    /** Returns the user name, which is empty for {@link #ANONYMOUS}. */
     public String username() {
         return username;
     }
 
-    /** The revision of the rules, 0 for {@link #ANONYMOUS}. */
+    /** Returns the auth revision, which is 0 for {@link #ANONYMOUS}. */
     public long authRevision() {
         return authRevision;
     }
 
-    /** Whether an authentication provider's token names the user. Only the member that was asked knows it. */
+    /**
+     * Returns true if an authentication provider's token names the user. Known only on the member that got the call.
+     */
     public boolean isVouchedFor() {
         return vouchedFor;
     }
 
-    /** Whether a user is known. */
+    /** Returns true if the caller has a user name. */
     public boolean isKnown() {
         return !username.isEmpty();
     }
 
-    /** The fields of etcd's {@code RequestHeader} that name the user, encoded; never changed by anyone. */
+    /** Returns the encoded {@code RequestHeader} fields that identify the user. The array must not be modified. */
     public byte[] headerFields() {
         return headerFields;
     }

@@ -2,16 +2,16 @@ package dev.quoin.core.caller;
 
 import dev.quoin.api.transport.Call;
 
-/** Finds out who makes a call. Used on event loops; must not block. */
+/** Identifies the user of a call. Used on event loops. Must not block. */
 @FunctionalInterface
 public interface Callers {
-    /** Knows nobody. */
+    /** Treats every call as anonymous. */
     Callers NOBODY = call -> Caller.ANONYMOUS;
 
     /**
-     * The user who makes a call.
+     * Returns the user of a call.
      *
-     * @throws dev.quoin.core.answer.RequestException with the answer to a call whose user cannot be told
+     * @throws dev.quoin.core.answer.RequestException if the user cannot be authenticated
      */
     Caller of(Call call);
 }

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether the comparisons of a transaction hold. */
+/** Evaluates the comparisons of a transaction. */
 final class Comparisons {
     private Comparisons() {}
 
@@ -25,8 +25,7 @@ final class Comparisons {
     }
 
     /**
-     * Over a range it must hold for every key; where there is no key, for the version that a missing key has in all its
-     * numbers: 0.
+     * Evaluates a comparison, which must hold for every key in its range. A missing key has 0 in all numeric fields.
      */
     private static boolean holds(StoreView view, Compare compare) {
         KeyRange range = KeyRange.of(

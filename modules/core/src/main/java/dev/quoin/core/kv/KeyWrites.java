@@ -13,16 +13,12 @@ import dev.quoin.protocol.rpc.PutResponse;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Carries out puts and deletions in a batch. Everything that can fail is checked before anything is written. Used by
- * the apply thread.
- */
+/** Applies puts and deletions in a batch. All checks run before the first write. Used by the apply thread. */
 public final class KeyWrites {
     private final Leases leases;
     private final KvCounts counts;
     private final KvRecord record = new KvRecord();
 
-    /** @param leases tells which leases exist */
     public KeyWrites(Leases leases, KvCounts counts) {
         this.leases = leases;
         this.counts = counts;
@@ -31,7 +27,7 @@ public final class KeyWrites {
     /**
      * Checks a put against the state.
      *
-     * @throws RequestException when the lease does not exist, or there is no version whose value or lease could stay
+     * @throws RequestException if the lease does not exist, or the put keeps the value or lease of a missing key
      */
     public void check(StoreView view, PutCommand put) {
         if (put.lease() != 0 && !leases.exists(view, put.lease())) {
@@ -43,9 +39,9 @@ public final class KeyWrites {
     }
 
     /**
-     * Carries out a checked put.
+     * Applies a checked put.
      *
-     * @return the version before, or null
+     * @return the previous version, or null
      */
     public byte @Nullable [] put(StoreTxn txn, PutCommand put) {
         counts.puts.increment();

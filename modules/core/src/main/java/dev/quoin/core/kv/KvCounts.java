@@ -2,15 +2,15 @@ package dev.quoin.core.kv;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** How many operations on keys this member has seen. Safe for use by any thread. */
+/** Counts the key operations on this member. Thread-safe. */
 public final class KvCounts {
-    /** Ranges, also within transactions. */
+    /** Range requests, including those in transactions. */
     public final LongAdder ranges = new LongAdder();
-    /** Puts, also within transactions. */
+    /** Puts, including those in transactions. */
     public final LongAdder puts = new LongAdder();
     /** The size of the keys and values that were put. */
     public final LongAdder putBytes = new LongAdder();
-    /** Deletions of ranges, also within transactions. */
+    /** Range deletions, including those in transactions. */
     public final LongAdder deletions = new LongAdder();
     /** Transactions that were applied. */
     public final LongAdder txns = new LongAdder();

@@ -2,9 +2,9 @@ package dev.quoin.core.kv;
 
 import dev.quoin.core.store.StoreView;
 
-/** What requests on keys need to know of leases. */
+/** The lease lookup that key requests need. */
 @FunctionalInterface
 public interface Leases {
-    /** Whether a lease exists in the state that a view shows. */
+    /** Returns true if a lease exists in a view. */
     boolean exists(StoreView view, long lease);
 }

@@ -7,10 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/**
- * Some bytes of a request where they lie: in a buffer, or in a message's string. One object may be used again and again
- * by its thread.
- */
+/** A zero-copy slice of a request, backed by a buffer or a {@link ByteString}. Its thread may reuse it. */
 final class Piece extends ByteOutput {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -28,7 +25,7 @@ final class Piece extends ByteOutput {
         length = end - begin;
     }
 
-    /** Shows the string's own array, which is never changed, instead of a copy. */
+    /** Points at the string's own immutable array instead of copying it. */
     void of(ByteString string) {
         clear();
         try {
@@ -37,7 +34,7 @@ final class Piece extends ByteOutput {
             throw new UncheckedIOException(impossible);
         }
         if (length != string.size()) {
-            // Put together from several arrays.
+            // The string consists of several arrays.
             of(ByteBuffer.wrap(string.toByteArray()), 0, string.size());
         }
     }
@@ -52,12 +49,12 @@ final class Piece extends ByteOutput {
         return copy;
     }
 
-    /** The array that holds it; only for bytes on the heap. */
+    /** Returns the backing array. Valid only for bytes on the heap. */
     byte[] array() {
         return source.array();
     }
 
-    /** Where it begins in the array. */
+    /** Returns the offset of the slice in the backing array. */
     int offset() {
         return source.arrayOffset() + from;
     }

@@ -7,10 +7,7 @@ import dev.quoin.protocol.rpc.PutRequest;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A decoded {@code PutRequest}; the value stays where it is in the request's bytes. One object may be used for request
- * after request by its thread.
- */
+/** A decoded {@code PutRequest} whose value stays in the request's bytes. Its thread may reuse it for many requests. */
 public final class PutCommand {
     private final WireReader reader = new WireReader();
     private final Piece key = new Piece();
@@ -21,7 +18,7 @@ public final class PutCommand {
     private boolean ignoreValue;
     private boolean ignoreLease;
 
-    /** Decodes the request between a buffer's position and limit, which stays as it is for as long as this is used. */
+    /** Decodes the request between a buffer's position and limit. The buffer must not change while this is in use. */
     public PutCommand read(ByteBuffer request) {
         begin();
         reader.reset(request);
@@ -31,7 +28,7 @@ public final class PutCommand {
         return this;
     }
 
-    /** Takes over a request that is a message already, without encoding it again. */
+    /** Reads an already parsed request without encoding it again. */
     public PutCommand of(PutRequest request) {
         begin();
         key.of(request.getKey());
@@ -43,7 +40,7 @@ public final class PutCommand {
         return this;
     }
 
-    /** Whether a put could fail for what is in the store; most cannot. */
+    /** Returns true if a put can fail because of the store's state. Most puts cannot. */
     static boolean dependsOnState(PutRequest request) {
         return request.getLease() != 0 || request.getIgnoreValue() || request.getIgnoreLease();
     }
@@ -65,15 +62,15 @@ public final class PutCommand {
             case PutRequest.IGNORE_VALUE_FIELD_NUMBER -> ignoreValue = reader.bool();
             case PutRequest.IGNORE_LEASE_FIELD_NUMBER -> ignoreLease = reader.bool();
             default -> {
-                // A field of a newer protocol: ignored, as protobuf would.
+                // Ignore unknown fields, as protobuf does.
             }
         }
     }
 
     /**
-     * Refuses what can be seen to be wrong without looking at the store. Copies nothing.
+     * Runs the checks that do not need the store. Copies nothing.
      *
-     * @throws RequestException with the error to answer
+     * @throws RequestException if the request is invalid
      */
     public PutCommand check() {
         if (key.length() == 0) {
@@ -88,7 +85,7 @@ public final class PutCommand {
         return this;
     }
 
-    /** The key; a copy that may be kept. */
+    /** Returns a copy of the key, which the caller may keep. */
     public byte[] key() {
         byte[] copy = keyCopy;
         if (copy == null) {
@@ -102,27 +99,27 @@ public final class PutCommand {
         return key.length();
     }
 
-    /** The value, where the request has it. */
+    /** Returns the value as a slice of the request. */
     Piece value() {
         return value;
     }
 
-    /** The lease to hang the key on, or 0. */
+    /** Returns the lease to attach the key to, or 0. */
     public long lease() {
         return lease;
     }
 
-    /** Whether the version before is wanted in the answer. */
+    /** Returns true if the response must include the previous version. */
     public boolean prevKv() {
         return prevKv;
     }
 
-    /** Whether the present value stays. */
+    /** Returns true if the put keeps the current value. */
     public boolean ignoreValue() {
         return ignoreValue;
     }
 
-    /** Whether the present lease stays. */
+    /** Returns true if the put keeps the current lease. */
     public boolean ignoreLease() {
         return ignoreLease;
     }

@@ -11,17 +11,17 @@ import dev.quoin.protocol.rpc.RangeRequest;
 import java.nio.ByteBuffer;
 
 /**
- * A decoded {@code RangeRequest}: which keys, as of when, in which order, how many, and what of them.
+ * A decoded {@code RangeRequest}.
  *
  * @param range the keys
- * @param limit how many at most, no bound for 0 and below
- * @param revision the revision to read at, 0 for the present
- * @param sortOrder as the API numbers it: 0 none, 1 ascending, 2 descending
- * @param sortTarget as the API numbers it: 0 key, 1 version, 2 create revision, 3 mod revision, 4 value
- * @param serializable whether a member's own, perhaps stale, state is good enough
- * @param keysOnly without the values
- * @param countOnly without the keys
- * @param bounds what revisions are wanted
+ * @param limit the maximum number of keys; unlimited for 0 and below
+ * @param revision the revision to read at, or 0 for the current one
+ * @param sortOrder the API's value: 0 none, 1 ascending, 2 descending
+ * @param sortTarget the API's value: 0 key, 1 version, 2 create revision, 3 mod revision, 4 value
+ * @param serializable whether the member's local, possibly stale state is sufficient
+ * @param keysOnly whether to omit the values
+ * @param countOnly whether to return only the count
+ * @param bounds the filter on mod and create revisions
  */
 public record RangeQuery(
         KeyRange range,
@@ -42,25 +42,25 @@ public record RangeQuery(
         return new Parser().parse(request);
     }
 
-    /** Takes over and checks a request that is a message already. */
+    /** Converts and checks an already parsed request. */
     public static RangeQuery of(RangeRequest request) {
         return new Parser().take(request).query();
     }
 
-    /** Whether the answer is in the order of keys. */
+    /** Returns true if the response is in ascending key order. */
     public boolean isInKeyOrder() {
         return sortTarget == KEY && (sortOrder == NONE || sortOrder == ASCEND);
     }
 
-    /** Whether a stream can answer it: in the order of keys, as far as an order is asked for. */
+    /** Returns true if the request can be streamed: it asks for no order, or for ascending key order. */
     public boolean isInStreamOrder() {
         return sortOrder == NONE || sortTarget == KEY && sortOrder == ASCEND;
     }
 
     /**
-     * Appends a record to an answer, with as much of it as is wanted.
+     * Appends a record to a response, without its value if the request is keys-only.
      *
-     * @param fields stands on the record
+     * @param fields the parsed record
      */
     public void append(ResponseChunks out, int field, ByteBuffer record, KvRecord fields) {
         if (!keysOnly) {
@@ -75,30 +75,27 @@ public record RangeQuery(
         out.append(record, fields.valueFieldTo(), after);
     }
 
-    /** How many bytes {@link #append} writes. */
+    /** Returns the number of bytes that {@link #append} writes. */
     int size(int field, ByteBuffer record, KvRecord fields) {
         int left = keysOnly ? fields.valueFieldTo() - fields.valueFieldFrom() : 0;
         return Wire.lengthFieldSize(field, record.remaining() - left);
     }
 
-    /**
-     * How many keys are looked at before sorting: without an order asked for, the limit comes first and what it leaves
-     * is sorted.
-     */
+    /** Returns how many keys to collect before sorting. Without a sort order, the limit applies before the sort. */
     long limitBeforeSorting() {
         return sortOrder == NONE && bounds.isEverything() && limit > 0 ? limit + 1 : Long.MAX_VALUE;
     }
 
-    /** Whether it is known before the scan that the first {@code limit} keys are the answer. */
+    /** Returns true if the response is simply the first {@code limit} keys of the scan. */
     public boolean isPlain() {
         return isInKeyOrder() && bounds.isEverything();
     }
 
-    /** The revisions between which a version must lie; 0 for no bound. */
+    /** Inclusive bounds on the revisions of a version; 0 means unbounded. */
     public record RevisionBounds(long minMod, long maxMod, long minCreate, long maxCreate) {
         static final RevisionBounds EVERYTHING = new RevisionBounds(0, 0, 0, 0);
 
-        /** Whether no bound is set. */
+        /** Returns true if no bound is set. */
         public boolean isEverything() {
             return minMod == 0 && maxMod == 0 && minCreate == 0 && maxCreate == 0;
         }
@@ -187,7 +184,7 @@ public record RangeQuery(
                 case RangeRequest.MIN_CREATE_REVISION_FIELD_NUMBER -> minCreate = field.number();
                 case RangeRequest.MAX_CREATE_REVISION_FIELD_NUMBER -> maxCreate = field.number();
                 default -> {
-                    // A field of a newer protocol: ignored, as protobuf would.
+                    // Ignore unknown fields, as protobuf does.
                 }
             }
         }

@@ -16,17 +16,17 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers a range from a view, in steps, so that a long one can leave the thread it began on. What is stored is what is
- * sent: records are appended as they are. Used by one thread at a time; does not close the view.
+ * Serves a range request from a view in steps, so that a long read can move to another thread. Stored records are
+ * appended to the response without re-encoding. Used by one thread at a time. Does not close the view.
  */
 public final class RangeRead implements AutoCloseable {
     private static final int HEADER = RangeResponse.HEADER_FIELD_NUMBER;
     private static final int KVS = RangeResponse.KVS_FIELD_NUMBER;
     private static final int MORE = RangeResponse.MORE_FIELD_NUMBER;
     private static final int COUNT = RangeResponse.COUNT_FIELD_NUMBER;
-    /** Room for what surrounds a record in an answer of one. */
+    /** Space for the other fields of a single-record response. */
     private static final int FRAME = 80;
-    /** So many keys behind the limit are counted one by one before the counts of blocks are summed up. */
+    /** The number of keys past the limit that are counted one by one before switching to block counts. */
     private static final int SCAN_TO_COUNT = 64;
 
     private static final long MAX_RESPONSE = Integer.MAX_VALUE - 1024;
@@ -45,22 +45,22 @@ public final class RangeRead implements AutoCloseable {
     private long sent;
     private boolean more;
     private int uncounted;
-    /** Size of the records that are not put into the answer any more, and the key behind the last one that is. */
+    /** The size of the records that were measured but not appended, and the key at which they start. */
     private long measured;
 
     private byte @Nullable [] unreadFrom;
     private boolean sweeping;
-    /** What is left to the step at hand, in keys, and the size at which it ends. */
+    /** The current step's remaining keys, and the response size at which it ends. */
     private int keysLeft;
 
     private long enoughBytes;
 
     /**
-     * Begins.
+     * Starts a read.
      *
-     * @param header the response's header
-     * @param heap for what has to be put in order before it is sent
-     * @throws dev.quoin.core.answer.RequestException when the revision is compacted or in the future
+     * @param header the response header
+     * @param heap the budget for records that must be sorted before they are sent
+     * @throws dev.quoin.core.answer.RequestException if the revision is compacted or in the future
      */
     public RangeRead(
             StoreView view, RangeQuery query, WireBuffer header, IntFunction<ByteBuffer> allocator, HeapBudget heap) {
@@ -73,11 +73,11 @@ public final class RangeRead implements AutoCloseable {
     }
 
     /**
-     * Goes on for some keys.
+     * Processes up to {@code keys} keys.
      *
      * @param bytes ends the step early once it has produced this much
-     * @param counting whether the step may count many keys, which takes some milliseconds
-     * @return true when done, and {@link #finish} may be called
+     * @param counting whether the step may count many keys, which takes a few milliseconds
+     * @return true if the read is complete and {@link #finish} may be called
      */
     public boolean step(int keys, long bytes, boolean counting) {
         if (query.range().single()) {
@@ -99,7 +99,11 @@ public final class RangeRead implements AutoCloseable {
         return lookFurther(counting);
     }
 
-    /** @throws IllegalArgumentException with the answer when it has become larger than a message can be */
+    /**
+     * Checks the size of the response.
+     *
+     * @throws IllegalArgumentException with the client's error if the response exceeds the maximum message size
+     */
     public void requireAnswerable() {
         if (size() > MAX_RESPONSE) {
             throw Answers.refusal(
@@ -108,7 +112,7 @@ public final class RangeRead implements AutoCloseable {
         }
     }
 
-    /** At what is only counted, or put in order first. */
+    /** Scans the records that are only counted, or that are collected for filtering and sorting. */
     private boolean lookFurther(boolean counting) {
         for (; goesOn(); keysLeft--) {
             if (uncounted == SCAN_TO_COUNT) {
@@ -132,7 +136,7 @@ public final class RangeRead implements AutoCloseable {
         return keysLeft > 0 && size() < enoughBytes;
     }
 
-    /** Whether the next record of the scan belongs to the answer as it is. */
+    /** Returns true if the next record of the scan can be appended to the response directly. */
     private boolean wantsAnother() {
         return query.isPlain() && (query.limit() <= 0 || sent < query.limit());
     }
@@ -211,8 +215,8 @@ public final class RangeRead implements AutoCloseable {
     }
 
     /**
-     * Only measures what is still to come, because the answer is too large to be put together; to be called between
-     * steps. Without effect where the records do not come in the order of the answer, or are complete.
+     * Switches to measuring the remaining records, because the response is too large to buffer. Call between steps. Has
+     * no effect if the records need filtering or sorting, or if the response has all its records.
      */
     public void measureRest() {
         if (unreadFrom == null && sent > 0 && wantsAnother()) {
@@ -220,7 +224,7 @@ public final class RangeRead implements AutoCloseable {
         }
     }
 
-    /** Leaves the backend's cache alone from here on, because the range is long; to be called between steps. */
+    /** Bypasses the backend's cache for the rest of a long range. Call between steps. */
     public void sweepRest() {
         if (!sweeping && sent > 0 && wantsAnother()) {
             sweepOn();
@@ -236,37 +240,37 @@ public final class RangeRead implements AutoCloseable {
         return from;
     }
 
-    /** Reads the range again from a key on; does not fill the backend's cache. */
+    /** Scans the range again from a key, without filling the backend's cache. */
     public KeyScan scanFrom(byte[] key) {
         return view.sweep(new KeyRange(key, query.range().to(), false), revision);
     }
 
-    /** From which key on records were only measured, and have to be read again; null for none. */
+    /** Returns the key from which records were only measured and must be read again, or null if there are none. */
     public byte @Nullable [] unreadFrom() {
         return unreadFrom;
     }
 
-    /** How many bytes the response has so far, with what was only measured. */
+    /** Returns the size of the response so far, including the measured records. */
     public long size() {
         return measured + (out == null ? 0 : out.size());
     }
 
-    /** The response up to what was only measured; behind that comes the {@link #tail}. */
+    /** Returns the part of the response before the measured records, which the {@link #tail} follows. */
     public List<ByteBuffer> head() {
         return out(0).finish();
     }
 
-    /** The size of the records that were only measured. */
+    /** Returns the size of the records that were only measured. */
     public long measured() {
         return measured;
     }
 
-    /** The response's end, behind all records. */
+    /** Returns the fields that follow the last record. */
     public WireBuffer tail() {
         return new WireBuffer(24).bool(MORE, more).varint(COUNT, count);
     }
 
-    /** The parts of the response, once {@link #step} was done. */
+    /** Returns the parts of the response, after {@link #step} has returned true. */
     public List<ByteBuffer> finish() {
         appendSorted();
         ResponseChunks whole = out(0);

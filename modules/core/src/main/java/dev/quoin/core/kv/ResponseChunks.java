@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Puts a response together in pieces of memory from an allocator, usually a transport's, so that a large answer is
- * neither one large array nor copied again. Used by one thread at a time.
+ * Assembles a response in chunks from an allocator, usually a transport's, so that a large response needs neither one
+ * large array nor another copy. Used by one thread at a time.
  */
 public final class ResponseChunks {
     private static final int FIRST = 4 << 10;
-    /** The size of a piece in a large response. */
+    /** The chunk size in a large response. */
     public static final int LARGEST = 256 << 10;
 
     private final IntFunction<ByteBuffer> allocator;
@@ -21,14 +21,14 @@ public final class ResponseChunks {
     private int nextSize;
     private long size;
 
-    /** With memory from an allocator, expecting about some bytes in all. */
+    /** Creates a response whose first chunk has the expected total size. */
     public ResponseChunks(IntFunction<ByteBuffer> allocator, int expected) {
         this.allocator = allocator;
         this.current = allocator.apply(expected);
         this.nextSize = Math.max(expected, FIRST);
     }
 
-    /** Writes a message field from a buffer, whose position stays. */
+    /** Writes a message field from a buffer, without changing the buffer's position. */
     public void message(int field, ByteBuffer content) {
         int length = content.remaining();
         begin(field, length);
@@ -42,7 +42,7 @@ public final class ResponseChunks {
         Wire.putVarint(current, length);
     }
 
-    /** Appends content for which {@link #begin} made room. */
+    /** Appends content for which {@link #begin} reserved space. */
     public void append(ByteBuffer source, int from, int length) {
         current.put(current.position(), source, from, length);
         current.position(current.position() + length);
@@ -72,18 +72,18 @@ public final class ResponseChunks {
         }
     }
 
-    /** How many bytes are written. */
+    /** Returns the number of bytes written. */
     public long size() {
         return size + current.position();
     }
 
-    /** The pieces, ready to be read; nothing can be written afterwards. */
+    /** Returns the chunks, ready for reading. Nothing may be written afterwards. */
     public List<ByteBuffer> finish() {
         seal();
         return full;
     }
 
-    /** All in one array. */
+    /** Finishes the response and copies it into one array. */
     public byte[] toByteArray() {
         List<ByteBuffer> parts = finish();
         ByteBuffer whole = ByteBuffer.allocate(Math.toIntExact(size));

@@ -10,12 +10,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * Keeps the records of a range that must be sorted by something else than their key. They lie in memory until the
- * answer is complete.
- */
+/** Buffers the records of a range that must be sorted. They stay in memory until the response is complete. */
 final class SortedRows {
-    /** What a record takes beyond its bytes. */
+    /** The heap overhead per record, in bytes. */
     static final int OVERHEAD = 120;
 
     private final int target;
@@ -42,7 +39,7 @@ final class SortedRows {
         return rows.size();
     }
 
-    /** The records in order; those that are equal stay in the order of their keys. */
+    /** Returns the sorted records. Equal records stay in key order. */
     List<ByteBuffer> sorted() {
         boolean descending = order == SortOrder.DESCEND_VALUE;
         if (target != SortTarget.KEY_VALUE) {

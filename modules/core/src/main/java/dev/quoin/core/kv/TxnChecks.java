@@ -16,17 +16,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Refuses transactions that can be seen to be wrong without looking at the store: shape first, then keys changed twice.
- */
+/** Validates transactions without reading the store: first their structure, then duplicate keys. */
 public final class TxnChecks {
     private TxnChecks() {}
 
     /**
-     * Checks a transaction with all that is nested in it.
+     * Checks a transaction, including its nested transactions.
      *
-     * @param maxOps how many operations a level may have; nested levels share what is left
-     * @throws RequestException with the error to answer
+     * @param maxOps the maximum number of operations per level; nested levels get the remainder
+     * @throws RequestException if the transaction is invalid
      */
     public static void check(TxnRequest txn, int maxOps) {
         checkShape(txn, maxOps);
@@ -81,8 +79,8 @@ public final class TxnChecks {
     }
 
     /**
-     * Which keys a list of operations changes, with all that is nested. A key may not be put twice, or put where it is
-     * deleted too.
+     * The keys that a list of operations changes, including nested ones. A key must not be put twice, or both put and
+     * deleted.
      */
     private static final class Changes {
         private final Set<ByteString> puts = new HashSet<>();
@@ -118,7 +116,7 @@ public final class TxnChecks {
             }
         }
 
-        /** Of the two branches only one is carried out, so a key may stand in both. */
+        /** Adds a nested transaction. Only one branch runs, so a key may appear in both. */
         private void addNested(Changes success, Changes failure) {
             puts.forEach(success::requireNotDeleted);
             puts.forEach(failure::requireNotDeleted);

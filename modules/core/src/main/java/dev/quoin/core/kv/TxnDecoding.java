@@ -14,24 +14,23 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/** Decodes transactions, which may be nested deeper than protobuf allows by itself. */
+/** Decodes transactions, which may be nested deeper than protobuf's default limit. */
 public final class TxnDecoding {
     /**
-     * How deep transactions may be nested, however many operations are allowed. Decoding and carrying out take a
-     * thread's stack for each level.
+     * The maximum nesting depth, regardless of the operation limit. Decoding and execution use stack for each level.
      */
     static final int MAX_LEVELS = 256;
 
-    /** Each level is two messages, and within the last one there is a request. */
+    /** Each level takes two messages, and the innermost level contains a request. */
     private static final int MAX_MESSAGES = 2 * MAX_LEVELS + 8;
 
     private TxnDecoding() {}
 
     /**
-     * Decodes what a client sent.
+     * Decodes a client's request.
      *
-     * @throws RequestException when it is nested too deep
-     * @throws IllegalArgumentException with the answer for bytes that are no transaction
+     * @throws RequestException if it is nested too deeply
+     * @throws IllegalArgumentException with the client's error if the bytes are not a transaction
      */
     public static TxnRequest received(ByteBuffer request) {
         byte[] copy = new byte[request.remaining()];
@@ -46,7 +45,7 @@ public final class TxnDecoding {
         }
     }
 
-    /** Decodes what the log holds. Keys and values stay in these bytes, which must never change. */
+    /** Decodes a request from the log. Keys and values alias the buffer, which must never change. */
     public static TxnRequest parse(ByteBuffer request) throws InvalidProtocolBufferException {
         CodedInputStream in = UnsafeByteOperations.unsafeWrap(request).newCodedInput();
         in.enableAliasing(true);

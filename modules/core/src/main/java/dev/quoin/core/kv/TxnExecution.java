@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out a checked transaction: first all comparisons decide which branches are taken, then what these ask is
- * checked against the state, then it is done. So a transaction that fails has changed nothing. Used by one thread.
+ * Executes a checked transaction in three phases: evaluate all comparisons to choose the branches, check their
+ * operations against the state, and apply them. A failed transaction therefore changes nothing. Used by one thread.
  */
 public final class TxnExecution {
     private final StoreView view;
@@ -46,17 +46,17 @@ public final class TxnExecution {
         this.request = request;
     }
 
-    /** For a transaction that may write. */
+    /** Prepares a transaction that may write. */
     public static TxnExecution in(StoreTxn batch, KeyWrites writes, TxnRequest request, ResponseLimit limit) {
         return new TxnExecution(batch, batch, writes, request, limit);
     }
 
-    /** For a transaction that only reads. */
+    /** Prepares a read-only transaction. */
     public static TxnExecution reading(StoreView view, TxnRequest request, ResponseLimit limit) {
         return new TxnExecution(view, null, null, request, limit);
     }
 
-    /** Whether a transaction changes nothing and can be answered from a view. */
+    /** Returns true if a transaction contains only ranges, so that a view can serve it. */
     public static boolean isReadOnly(TxnRequest txn) {
         return txn.getSuccessList().stream().allMatch(RequestOp::hasRequestRange)
                 && txn.getFailureList().stream().allMatch(RequestOp::hasRequestRange);
@@ -72,7 +72,7 @@ public final class TxnExecution {
                         .allMatch(op -> op.getRequestRange().getRangeEnd().isEmpty());
     }
 
-    /** Whether a transaction that only reads is content with a member's own, perhaps stale, state. */
+    /** Returns true if a read-only transaction accepts the member's local, possibly stale state. */
     public static boolean isSerializable(TxnRequest txn) {
         return txn.getSuccessList().stream().allMatch(op -> op.getRequestRange().getSerializable())
                 && txn.getFailureList().stream()
@@ -80,12 +80,12 @@ public final class TxnExecution {
     }
 
     /**
-     * Carries it out.
+     * Executes the transaction.
      *
-     * @param header writes the response's header for the revision after the transaction
+     * @param header encodes the response header for the revision after the transaction
      * @return the encoded response, which is incomplete if the limit {@linkplain ResponseLimit#omitsRecords omits
      *     records}
-     * @throws RequestException when something in a taken branch cannot be done; nothing was changed then
+     * @throws RequestException if an operation in a chosen branch is invalid; nothing has changed then
      */
     public byte[] run(Headers header) {
         decide(request);
@@ -95,7 +95,7 @@ public final class TxnExecution {
         return level.encode(header.encode(view.revision())).toByteArray();
     }
 
-    /** Notes the outcome of each level's comparisons, in the order in which the levels are met. */
+    /** Records the outcome of each level's comparisons, in execution order. */
     private void decide(TxnRequest txn) {
         boolean succeeded = Comparisons.hold(view, txn.getCompareList());
         path.add(succeeded);
@@ -126,7 +126,7 @@ public final class TxnExecution {
     }
 
     private void checkRevision(long revision) {
-        // Other than a range by itself, one in a transaction may not ask for the present by a negative number.
+        // Unlike a standalone range, a range in a transaction does not treat a negative revision as the current one.
         if (revision != 0 && revision < view.compacted()) {
             throw new RequestException(EtcdError.COMPACTED);
         }
@@ -168,7 +168,7 @@ public final class TxnExecution {
         RangeQuery query = RangeQuery.of(op.getRequestRange());
         try (RangeRead read = new RangeRead(view, query, innerHeader(view.revision()), this::allocate, limit.heap())) {
             while (!read.step(Integer.MAX_VALUE, Integer.MAX_VALUE, true)) {
-                // One step takes all keys there can be.
+                // Continue until the range is complete.
             }
             read.finish().forEach(response::append);
         } catch (RequestException e) {
@@ -204,7 +204,7 @@ public final class TxnExecution {
         return Objects.requireNonNull(writes, "a transaction that only reads writes");
     }
 
-    /** Inner responses say only at which revision, and those of nested transactions not even that. */
+    /** Encodes the header of an inner response, which has only the revision. Nested transactions have an empty one. */
     private static WireBuffer innerHeader(long revision) {
         return new WireBuffer(16).varint(ResponseHeader.REVISION_FIELD_NUMBER, revision);
     }
@@ -216,7 +216,7 @@ public final class TxnExecution {
     /** Writes a response's header. */
     @FunctionalInterface
     public interface Headers {
-        /** For a response at a revision. */
+        /** Encodes the header for a revision. */
         WireBuffer encode(long revision);
     }
 

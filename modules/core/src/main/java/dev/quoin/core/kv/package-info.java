@@ -1,6 +1,4 @@
-/**
- * Requests on keys: what they mean, what is refused, and how they are answered from a view or carried out in a batch.
- */
+/** Key-value requests: their decoding and validation, and their execution against a view or in a write batch. */
 @NullMarked
 package dev.quoin.core.kv;
 

@@ -9,17 +9,16 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Has it noted in the log, every five minutes, what is left of each lease that lives longer than that, so that a new
- * leader does not begin its time anew. The waiting time is the same for all, so they come up in the order in which they
- * were added. Used by the lessor's agent.
+ * Checkpoints the remaining TTL of each long lease in the log every 5 minutes, so that a new leader does not restart
+ * its TTL. All leases have the same interval, so they become due in insertion order. Used by the lessor's agent.
  */
 final class Checkpoints {
-    /** As in etcd. */
+    /** The same interval as in etcd. */
     static final long INTERVAL_SECONDS = 300;
 
     private static final long INTERVAL = INTERVAL_SECONDS * Pace.SECOND;
     private static final int LEASES_A_REQUEST = 1000;
-    /** With two ticks a second, a million leases take less than a minute. */
+    /** At two ticks per second, 1 million leases take less than a minute. */
     private static final int REQUESTS_A_TICK = 10;
 
     private final LeaseProposals proposals;
@@ -29,7 +28,7 @@ final class Checkpoints {
         this.proposals = proposals;
     }
 
-    /** A lease has come under this member's care. */
+    /** Schedules checkpoints for a lease if its TTL exceeds the interval. */
     void add(TimedLease lease, long now) {
         if (lease.ttlSeconds > INTERVAL_SECONDS) {
             enqueue(lease, now);
@@ -47,9 +46,9 @@ final class Checkpoints {
     }
 
     /**
-     * Proposes what is due.
+     * Proposes the checkpoints that are due.
      *
-     * @param lives tells whether a lease is still there
+     * @param lives tests whether a lease still exists
      */
     void tick(long now, Predicate<TimedLease> lives) {
         for (int i = 0; i < REQUESTS_A_TICK && isDue(now); i++) {

@@ -4,25 +4,26 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Spreads the ends of leases that a new leader takes over. Those that were granted or noted at different times may come
- * to end all at once, which would fill the log with revocations; so when there are many, three quarters of what can be
- * revoked in a second may end in one, as in etcd, and what is beyond that ends in the next second that has room. Ends
- * are only ever put off. Each is placed without looking at the others, so that leases can come in any order, a few at a
- * time.
+ * Spreads the expiry times of the leases that a new leader takes over.
+ *
+ * <p>After a take-over, many leases may expire at once, which would flood the log with revocations. As in etcd, if
+ * there are many leases, at most 75% of the revocation rate may expire in one second, and the excess moves to the next
+ * second with capacity. An expiry is only ever postponed. Each lease is placed individually, so leases can arrive in
+ * any order and in small batches.
  */
 final class EndSpread {
-    /** With fewer leases than can be revoked in a second, nothing can pile up. */
+    /** The revocations per second. Fewer leases than this cannot cause a backlog. */
     static final int FEW = Math.toIntExact(Pace.REVOKES_A_TICK * Pace.SECOND / Pace.TICK);
 
     static final int MOST_A_SECOND = FEW * 3 / 4;
 
     private final Map<Long, Integer> counts = new HashMap<>();
-    /** From a second that is full to a later one, full or not, with none in between that has room. */
+    /** Maps a full second to a later one, which may also be full. All seconds in between are full. */
     private final Map<Long, Long> later = new HashMap<>();
 
     private int placed;
 
-    /** Returns when a lease is to end that would end at a time. */
+    /** Returns the expiry time to use for a lease that would expire at {@code end}. */
     long place(long end) {
         long second = Math.floorDiv(end, Pace.SECOND);
         boolean few = ++placed <= FEW;
@@ -39,8 +40,7 @@ final class EndSpread {
         for (Long next = later.get(free); next != null; next = later.get(free)) {
             free = next;
         }
-        // All that were passed lead there from now on, so that a long row of full seconds is not walked again for each
-        // lease.
+        // Compress the path, so that a long run of full seconds is not traversed again for each lease.
         for (long at = second; at != free; ) {
             Long next = later.put(at, free);
             at = next == null ? free : next;

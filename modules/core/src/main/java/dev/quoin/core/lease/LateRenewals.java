@@ -6,18 +6,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Renewals that came after the time of a lease, but before its revocation was applied. They are answered once the lease
- * and its keys are gone, so that whoever hears that there is no such lease finds none of its keys either. Safe for use
- * by any thread.
+ * Holds renewals that arrived after a lease expired but before its revocation was applied. They complete once the lease
+ * and its keys are deleted, so that a client that learns of the expiry finds none of the keys. Thread-safe.
  */
 final class LateRenewals {
-    /** A stream of renewals has one that waits at most; while an alarm forbids revocations, streams may come and go. */
+    /**
+     * Each keep-alive stream has at most one waiting renewal, but streams can accumulate while an alarm blocks
+     * revocations.
+     */
     private static final int MOST = 1 << 16;
 
     private final Map<Long, List<Runnable>> waiting = new HashMap<>();
     private int count;
 
-    /** Keeps an answer until the lease is gone; false where too many wait already. */
+    /** Defers a response until the lease is deleted. Returns false if too many are waiting. */
     synchronized boolean add(long lease, Runnable answer) {
         if (count >= MOST) {
             return false;
@@ -27,12 +29,12 @@ final class LateRenewals {
         return true;
     }
 
-    /** The lease is gone. */
+    /** Completes the renewals of a deleted lease. */
     void answer(long lease) {
         take(lease).forEach(Runnable::run);
     }
 
-    /** Nobody here will hear of any lease any more. */
+    /** Completes all renewals, because this member no longer tracks leases. */
     void answerAll() {
         takeAll().forEach(Runnable::run);
     }

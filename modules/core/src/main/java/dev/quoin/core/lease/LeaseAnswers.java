@@ -23,10 +23,7 @@ import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import java.util.function.Consumer;
 
-/**
- * What only the leader knows of leases, their time: answers on the leader, and asks it elsewhere. Safe for use by any
- * thread.
- */
+/** Serves lease renewals and TTL queries. Only the leader times leases, so other members forward to it. Thread-safe. */
 public final class LeaseAnswers {
     private static final String RENEW = "lease-keep-alive";
     private static final String TIME_TO_LIVE = "lease-time-to-live";
@@ -40,8 +37,10 @@ public final class LeaseAnswers {
     private final LeaseScans scans;
 
     /**
-     * @param renewals are for leases that this member knows; of others it can only say whether they are once all is
-     *     applied
+     * Creates the service.
+     *
+     * @param renewals the barrier for renewing leases that this member knows; other leases use {@code reads}, because
+     *     their existence is certain only after all committed entries are applied
      */
     public LeaseAnswers(
             LinearizableReads reads, LinearizableReads renewals, Lessor lessor, LocalState state, LeaderCalls leader) {
@@ -55,7 +54,7 @@ public final class LeaseAnswers {
         this.scans = new LeaseScans(state, lessor);
     }
 
-    /** Answers members that do not lead. */
+    /** Registers the handlers for requests that followers forward. */
     public void register(PeerHub peers) {
         peers.answer(RENEW, this::renewForPeer);
         peers.answer(TIME_TO_LIVE, this::timeToLiveForPeer);
@@ -92,9 +91,9 @@ public final class LeaseAnswers {
         return lessor.knows(request.getID()) ? renewals : reads;
     }
 
-    /** Begins a lease's time anew; on the call's loop. */
+    /** Renews a lease. Runs on the call's event loop. */
     public void renew(Call call, LeaseKeepAliveRequest request, Consumer<byte[]> renewed) {
-        // The revision is taken before: a lease that a later revision ended must not seem renewed after it.
+        // Read the revision first, so that a lease never appears renewed at a revision after its revocation.
         long revision = store.revision();
         leader.ask(
                 call,
@@ -154,7 +153,7 @@ public final class LeaseAnswers {
             LeaseTable.Row row = LeaseTable.find(view.backend(), id);
             long left = row == null ? -1 : lessor.secondsLeft(row.id());
             if (row == null || left < 0) {
-                // Told only once the revocation is applied: who hears it finds neither the lease nor its keys.
+                // Reported only after the revocation is applied, so the client finds neither the lease nor its keys.
                 return response.setTTL(-1).build();
             }
             response.setTTL(left).setGrantedTTL(row.ttlSeconds());
@@ -228,7 +227,7 @@ public final class LeaseAnswers {
         };
     }
 
-    /** Turns an error for clients into one for members. */
+    /** Converts a client error to an error for a peer. */
     private static ClusterException failure(EtcdError error) {
         Reason reason = switch (error) {
             case NO_LEADER -> Reason.NO_LEADER;
@@ -248,7 +247,7 @@ public final class LeaseAnswers {
         return new ClusterException(Reason.LEADER_CHANGED, "this member does not lead");
     }
 
-    /** An answer from this member's own state. */
+    /** Computes a response from this member's own state. */
     private interface Here<T> {
         void answer(Completion<T> done);
     }

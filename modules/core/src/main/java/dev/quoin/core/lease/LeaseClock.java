@@ -16,6 +16,8 @@ final class LeaseClock {
     private volatile State state = new State(0, false, 0);
 
     /**
+     * The stops of the clock.
+     *
      * @param stoppedNanos the total time for which earlier batches stopped the clock
      * @param applying whether a batch is being applied
      * @param stopsAt the host time at which that batch stops the clock

@@ -2,14 +2,14 @@ package dev.quoin.core.lease;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** How often what has happened to leases on this member. Safe for use by any thread. */
+/** Counts the lease events on this member. Thread-safe. */
 public final class LeaseCounts {
     /** Applied grants. */
     public final LongAdder granted = new LongAdder();
-    /** Applied revocations, of whatever reason. */
+    /** Applied revocations, including those of expired leases. */
     public final LongAdder revoked = new LongAdder();
-    /** Renewals that this member answered as the leader. */
+    /** Renewals that this member served as the leader. */
     public final LongAdder renewed = new LongAdder();
-    /** Leases whose time was up while this member led. */
+    /** Leases that expired while this member was the leader. */
     public final LongAdder expired = new LongAdder();
 }

@@ -7,22 +7,22 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** How the leader's clock has things done to leases through the log. Safe for use by any thread; must not block. */
+/** Proposes the leader's lease revocations and checkpoints to the log. Must be thread-safe and must not block. */
 public interface LeaseProposals {
     /**
-     * A lease whose time is up.
+     * An expired lease.
      *
-     * @param stillEnded asked again just before the revocation is proposed, on any thread
+     * @param stillEnded checked again just before the revocation is proposed, on any thread
      */
     record Ended(long id, BooleanSupplier stillEnded) {}
 
-    /** Proposes to end leases, once it is sure that this member still leads; what has been renewed by then stays. */
+    /** Proposes revocations after confirming that this member still leads. Skips leases that were renewed meanwhile. */
     void revoke(List<Ended> leases);
 
     /**
-     * Proposes to note what is left of leases.
+     * Proposes a checkpoint of remaining TTLs.
      *
-     * @param done gets null once that is applied, else why it is not, or not known to be; on any thread
+     * @param done called on any thread with null once it is applied, or with the error if it failed or may have failed
      */
     void checkpoint(LeaseCheckpointRequest request, Consumer<@Nullable EtcdError> done);
 }

@@ -15,13 +15,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the clock of the leases proposes. */
+/** Proposes the lessor's revocations and checkpoints through the {@link Proposer}. */
 public final class LeaseProposer implements LeaseProposals {
     private final LinearizableReads reads;
     private final Proposer proposer;
     private final Supplier<Caller> root;
 
-    /** @param root the user who may revoke any lease */
+    /** Creates the proposer. {@code root} supplies a user who may revoke any lease. */
     public LeaseProposer(LinearizableReads reads, Proposer proposer, Supplier<Caller> root) {
         this.reads = reads;
         this.proposer = proposer;
@@ -29,14 +29,13 @@ public final class LeaseProposer implements LeaseProposals {
     }
 
     /**
-     * A member that stood still for a while may not know yet that it does not lead any more, and what it proposes then
-     * goes to the new leader, under which the lease may have been renewed: so first leadership is confirmed, and the
-     * time looked at again.
+     * Confirms leadership, checks the expiry again, and then proposes the revocations. A member that was paused may not
+     * know that it lost leadership. Its proposals would then reach the new leader, which may have renewed the lease.
      */
     @Override
     public void revoke(List<Ended> leases) {
         reads.barrier(Priority.URGENT, () -> revokeIfStillEnded(leases), error -> {
-            // The leases come up again.
+            // The expiry queue retries these leases.
         });
     }
 
@@ -53,7 +52,7 @@ public final class LeaseProposer implements LeaseProposals {
         Proposal revocation =
                 Proposal.of(root.get(), InternalRaftRequest.LEASE_REVOKE_FIELD_NUMBER, ByteBuffer.wrap(request));
         proposer.proposeAsLeader(revocation, outcome -> {
-            // Where it failed, the lease comes up again.
+            // If the proposal failed, the expiry queue retries the lease.
         });
     }
 

@@ -9,28 +9,25 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The lease table: lease id → time to live and, where the leader has noted it, what of it was left; both in seconds,
- * eight bytes each.
- */
+/** The lease table: lease ID → granted TTL and checkpointed remaining TTL, each in seconds as 8 bytes. */
 public final class LeaseTable {
     private LeaseTable() {}
 
     /**
      * A stored lease.
      *
-     * @param id its id
-     * @param ttlSeconds what was granted
-     * @param remainingSeconds what a leader noted to be left, 0 when nothing was noted
+     * @param id the lease ID
+     * @param ttlSeconds the granted TTL
+     * @param remainingSeconds the checkpointed remaining TTL, or 0 if there is no checkpoint
      */
     public record Row(long id, long ttlSeconds, long remainingSeconds) {
-        /** How long it lives from the moment a leader takes it over. */
+        /** Returns the TTL that the lease gets when a leader takes it over. */
         public long secondsLeft() {
             return remainingSeconds > 0 ? remainingSeconds : ttlSeconds;
         }
     }
 
-    /** A lease, or null. */
+    /** Returns a lease, or null if it does not exist. */
     public static @Nullable Row find(ReadView view, long id) {
         ByteBuffer found = view.get(Tables.LEASE, Keys.ofLong(id));
         return found == null ? null : row(id, found);
@@ -70,10 +67,10 @@ public final class LeaseTable {
     }
 
     /**
-     * Visits some leases.
+     * Visits up to {@code most} leases.
      *
-     * @param from where to begin, null for the first
-     * @return where to go on, null when all have been visited
+     * @param from the key to start at, or null for the first lease
+     * @return the key to continue at, or null if all leases have been visited
      */
     static byte @Nullable [] forSome(ReadView view, byte @Nullable [] from, int most, Consumer<Row> visitor) {
         try (Cursor rows = view.cursor(Tables.LEASE, from, null)) {

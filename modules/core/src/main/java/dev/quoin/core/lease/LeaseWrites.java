@@ -4,18 +4,18 @@ import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.protocol.error.EtcdError;
 
-/** Carries out what the log says about leases, alike on all members. Used by the apply thread. */
+/** Applies lease operations from the log, identically on all members. Used by the apply thread. */
 public final class LeaseWrites {
-    /** The longest time to live, in seconds. */
+    /** The maximum TTL, in seconds. */
     public static final long MAX_TTL = 9_000_000_000L;
 
     private final Lessor lessor;
     private final long minTtl;
 
     /**
-     * With the clock to tell of changes.
+     * Creates a writer that reports changes to {@code lessor}.
      *
-     * @param minTtl the shortest time to live, in seconds; less is raised to it
+     * @param minTtl the minimum TTL in seconds; shorter TTLs are raised to it
      */
     public LeaseWrites(Lessor lessor, long minTtl) {
         this.lessor = lessor;
@@ -43,7 +43,7 @@ public final class LeaseWrites {
         return row.ttlSeconds();
     }
 
-    /** Ends a lease; the keys that hang on it are deleted, all in one revision. */
+    /** Revokes a lease, and deletes its attached keys in one revision. */
     public void revoke(StoreTxn txn, long id) {
         if (LeaseTable.find(txn.backend(), id) == null) {
             throw new RequestException(EtcdError.LEASE_NOT_FOUND);
@@ -53,7 +53,9 @@ public final class LeaseWrites {
         lessor.revoked(id);
     }
 
-    /** Notes what is left of a lease; one that is gone is no error, it may have ended meanwhile. */
+    /**
+     * Stores the remaining TTL of a lease. A missing lease is not an error, because it may have been revoked meanwhile.
+     */
     public void checkpoint(StoreTxn txn, long id, long remainingSeconds) {
         LeaseTable.Row row = LeaseTable.find(txn.backend(), id);
         if (row != null) {

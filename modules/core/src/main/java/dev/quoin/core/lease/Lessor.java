@@ -38,9 +38,9 @@ public final class Lessor implements AutoCloseable {
     private final long extendNanos;
     private final Agent agent;
     private final Readers reader;
-    /** Granted by the batch that is being applied, not yet to be seen in the store; the apply thread's alone. */
+    /** Leases granted by the current batch, which are not visible in the store yet. Apply thread only. */
     private final Map<Long, LeaseTable.Row> fresh = new LinkedHashMap<>();
-    /** Ended by that batch, and to be seen in the store still. */
+    /** Leases revoked by the current batch, which are still visible in the store. Apply thread only. */
     private final List<Long> gone = new ArrayList<>();
 
     private volatile Barrier barrier = (passed, refused) -> passed.run();
@@ -66,7 +66,7 @@ public final class Lessor implements AutoCloseable {
     /**
      * Starts the agent.
      *
-     * @param extend by how much leases live longer when leadership changes
+     * @param extend the time added to each lease after a leader change
      */
     public Lessor(Host host, Store store, Duration extend) {
         this.clock = new LeaseClock(host.clock());
@@ -81,7 +81,7 @@ public final class Lessor implements AutoCloseable {
         this.reader = new Readers(host, "lease-reader", 1);
     }
 
-    /** From now on the way to the log is known; before leadership is won. */
+    /** Sets the path for proposals. Must be called before this member becomes the leader. */
     public void proposeThrough(LeaseProposals way) {
         proposals = way;
     }
@@ -91,7 +91,7 @@ public final class Lessor implements AutoCloseable {
         barrier = readBarrier;
     }
 
-    /** Leadership was won or lost; one thread at a time. Never blocks, however many leases there are. */
+    /** Reports that leadership was won or lost. Called by one thread at a time. Never blocks, even with many leases. */
     public void leading(boolean now) {
         synchronized (this) {
             if (now == leading) {
@@ -193,7 +193,7 @@ public final class Lessor implements AutoCloseable {
         return primary;
     }
 
-    /** How many leases it has taken over, or has seen granted, since it leads. */
+    /** Returns the number of leases that this member times as the leader. */
     int count() {
         PrimaryLessor current = primary;
         return current == null ? 0 : current.count();
@@ -204,12 +204,11 @@ public final class Lessor implements AutoCloseable {
         return reader;
     }
 
-    /** What has happened to leases here. */
     public LeaseCounts counts() {
         return counts;
     }
 
-    /** A lease was granted; by the apply thread. */
+    /** Records a grant in the current batch. Apply thread only. */
     void granted(LeaseTable.Row row) {
         counts.granted.increment();
         ttls.observe(row.ttlSeconds());
@@ -217,9 +216,10 @@ public final class Lessor implements AutoCloseable {
     }
 
     /**
-     * What was granted is in the store now, and what was ended is not; by the apply thread, after each batch. Not
-     * before: a primary that begins meanwhile would neither be told of a new lease nor find it in the store, and would
-     * find one that has ended and give it its whole time again.
+     * Passes the grants and revocations of a committed batch to the primary lessor. Apply thread only.
+     *
+     * <p>This must follow the commit. Otherwise a take-over that starts in between would neither be notified of a new
+     * lease nor find it in the store, and would give a revoked lease its full TTL again.
      */
     public void committed() {
         clock.batchCommitted();
@@ -250,7 +250,7 @@ public final class Lessor implements AutoCloseable {
         gone.add(id);
     }
 
-    /** The log has noted what is left of a lease; by the apply thread. */
+    /** Records an applied checkpoint. Apply thread only. */
     void noted(long id, long remainingSeconds) {
         PrimaryLessor current = primary;
         TimedLease lease = current == null ? null : current.known(id);
@@ -260,12 +260,11 @@ public final class Lessor implements AutoCloseable {
     }
 
     /**
-     * Begins a lease's time anew. Where something was noted of it, that is taken back through the log first. Where its
-     * time is up, its revocation is waited for.
+     * Renews a lease. If it has a checkpoint, that is first cleared through the log. If it has expired, the response
+     * waits for its revocation.
      *
-     * @param renewed gets its time to live in seconds, or 0 when there is no such lease or it has ended; on this or
-     *     another thread
-     * @param failed gets the error when the note could not be taken back
+     * @param renewed receives the TTL in seconds, or 0 if the lease is missing or expired; may run on another thread
+     * @param failed receives the error if the checkpoint could not be cleared
      */
     public void renew(long id, LongConsumer renewed, Consumer<EtcdError> failed) {
         PrimaryLessor current = primary;
@@ -305,13 +304,15 @@ public final class Lessor implements AutoCloseable {
                         });
     }
 
-    /** Whether its time runs here. */
+    /** Returns true if this member is timing the lease. */
     boolean knows(long id) {
         PrimaryLessor current = primary;
         return current != null && current.known(id) != null;
     }
 
-    /** What is left of a lease in whole seconds: 0 while its revocation is on its way, negative where there is none. */
+    /**
+     * Returns the remaining TTL in whole seconds: 0 while the revocation is pending, or -1 if there is no such lease.
+     */
     public long secondsLeft(long id) {
         PrimaryLessor current = primary;
         TimedLease lease = current == null ? null : current.find(id);

@@ -1,11 +1,11 @@
 package dev.quoin.core.lease;
 
-/** How fast a leader ends leases; times in nanoseconds. */
+/** The rate at which a leader expires leases. Times are in nanoseconds. */
 final class Pace {
     static final long SECOND = 1_000_000_000L;
-    /** The time between two looks at what is due. */
+    /** The interval between expiry checks. */
     static final long TICK = SECOND / 2;
-    /** How many revocations a tick may propose; the rest wait for the next. */
+    /** The maximum number of revocations proposed per tick. The rest wait for the next tick. */
     static final int REVOKES_A_TICK = 500;
 
     private Pace() {}

@@ -11,18 +11,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases while this member leads without a break: taken over from the store in steps, in the background, and at
- * once when one is asked for; then revoked at their expiry. The queue of ends is the agent's alone; the leases may be
- * looked at by any thread.
+ * Times the leases during one uninterrupted period of leadership, and revokes them when they expire. It takes leases
+ * over from the store in background steps, or immediately if a client asks for one. Only the agent uses the expiry
+ * queue. Any thread may look up leases.
  */
 final class PrimaryLessor {
     /**
-     * How many leases a step looks at. It takes some milliseconds, and whatever else the agent has to do is done
-     * between two of them.
+     * The number of leases per step. A step takes a few milliseconds, and the agent runs its other tasks between steps.
      */
     static final int LEASES_A_STEP = 5000;
 
-    /** A revocation that was lost is proposed again after this. */
+    /** The delay before a lost revocation is proposed again. */
     private static final long RETRY = 3 * Pace.SECOND;
 
     private final LeaseClock clock;
@@ -40,7 +39,9 @@ final class PrimaryLessor {
     private volatile boolean over;
 
     /**
-     * @param extendNanos by how much leases that are taken over live longer, since nobody could renew them during the
+     * Creates the lessor.
+     *
+     * @param extendNanos the time added to each lease that is taken over, because clients could not renew during the
      *     election
      */
     PrimaryLessor(
@@ -59,12 +60,12 @@ final class PrimaryLessor {
         this.checkpoints = new Checkpoints(proposals);
     }
 
-    /** By the agent. */
+    /** Starts the take-over. Agent only. */
     void begin() {
         takeOver(null);
     }
 
-    /** Leadership is lost: what was begun comes to nothing. */
+    /** Stops all work and completes the late renewals, after leadership is lost or the store is replaced. */
     void end() {
         over = true;
         lateRenewals.answerAll();
@@ -107,7 +108,7 @@ final class PrimaryLessor {
         return now() + extendNanos + row.secondsLeft() * Pace.SECOND;
     }
 
-    /** A tick is planned as long as the queue holds a lease. */
+    /** Queues a lease for expiry and checkpoints. Invariant: a tick is scheduled whenever the queue is not empty. */
     private void track(TimedLease lease) {
         if (queue.isEmpty()) {
             agent.schedule(Pace.TICK, this::tick);
@@ -132,7 +133,7 @@ final class PrimaryLessor {
         }
     }
 
-    /** A lease is in the store that was not before; by the apply thread. */
+    /** Starts timing a lease whose grant is committed. Apply thread only. */
     void granted(LeaseTable.Row row) {
         TimedLease lease = new TimedLease(row, now() + row.secondsLeft() * Pace.SECOND);
         leases.put(row.id(), lease);
@@ -144,7 +145,7 @@ final class PrimaryLessor {
         lateRenewals.answer(id);
     }
 
-    /** Runs an answer once a lease is gone whose time is up, or once leadership is lost. */
+    /** Runs {@code answer} once an expired lease is deleted, or once leadership is lost. */
     void onceGone(TimedLease lease, Runnable answer) {
         if (!lateRenewals.add(lease.id, answer)) {
             answer.run();
@@ -153,13 +154,13 @@ final class PrimaryLessor {
         }
     }
 
-    /** One that was taken over, or granted, or null. */
+    /** Returns a lease that was already taken over or granted, or null. */
     @Nullable
     TimedLease known(long id) {
         return leases.get(id);
     }
 
-    /** One that has not been taken over yet is taken over now; null where there is none. */
+    /** Returns a lease, and takes it over first if needed. Returns null if it does not exist. */
     @Nullable
     TimedLease find(long id) {
         TimedLease known = leases.get(id);
@@ -188,7 +189,7 @@ final class PrimaryLessor {
         endDue(0);
     }
 
-    /** Ends what is due, some at a time: much that is due may have been renewed meanwhile. */
+    /** Expires the due leases in bounded steps, because many queue entries may have been renewed meanwhile. */
     private void endDue(int revokedBefore) {
         if (over) {
             return;
@@ -232,7 +233,7 @@ final class PrimaryLessor {
         return ended;
     }
 
-    /** One that was taken over just when it was revoked is not in the store any more. */
+    /** Drops a lease that is no longer in the store, which happens if its take-over raced with its revocation. */
     private boolean isGone(TimedLease lease) {
         try (StoreView view = store.openView()) {
             if (LeaseTable.find(view.backend(), lease.id) != null || !leases.remove(lease.id, lease)) {
@@ -245,7 +246,7 @@ final class PrimaryLessor {
 
     private void post(Runnable task) {
         if (!agent.offer(task)) {
-            // The agent is far behind; a lease lives a little longer then, never shorter.
+            // The inbox is full. A delay can only make the lease live longer.
             agent.schedule(Pace.TICK, task);
         }
     }

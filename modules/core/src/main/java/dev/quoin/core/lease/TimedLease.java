@@ -1,9 +1,8 @@
 package dev.quoin.core.lease;
 
 /**
- * A lease whose time runs. What is noted of it in the log counts when another leader takes over; so as long as
- * something is noted, or is about to be, a renewal must take the note back first, or the next leader would end the
- * lease too early.
+ * A lease that the leader is timing. The next leader starts from the checkpoint in the log. So while a checkpoint
+ * exists or is in flight, a renewal must clear it first, or the next leader would expire the lease too early.
  */
 final class TimedLease {
     final long id;
@@ -19,16 +18,16 @@ final class TimedLease {
     private int clearing;
     private boolean ending;
 
-    /** What becomes of a renewal. */
+    /** The result of a renewal. */
     enum Renewal {
         DONE,
-        /** A note must be taken back first, which has begun. */
+        /** A checkpoint must be cleared first. The caller must then call {@link TimedLease#endClearing}. */
         NOTE_IN_THE_WAY,
-        /** The time of the lease is up. */
+        /** The lease has expired. */
         TOO_LATE
     }
 
-    /** @param endsAt when its time is up unless it is renewed */
+    /** Creates a lease that expires at {@code endsAt} unless it is renewed. */
     TimedLease(LeaseTable.Row row, long endsAt) {
         this.id = row.id();
         this.ttlSeconds = row.ttlSeconds();
@@ -45,15 +44,15 @@ final class TimedLease {
     }
 
     /**
-     * Whether it may be revoked. From then on it cannot be renewed, also not by a thread that looked at the clock
-     * before and was held up: its answer would come after the deletion of the lease's keys.
+     * Returns true if the lease may be revoked. From then on it cannot be renewed, even by a delayed thread that read
+     * the clock earlier, because that renewal would be acknowledged after the lease's keys were deleted.
      */
     synchronized boolean end(long now) {
         ending |= hasEnded(now);
         return ending;
     }
 
-    /** Begins its time anew. */
+    /** Restarts the TTL, unless the lease has expired or a checkpoint must be cleared first. */
     synchronized Renewal renew(long now) {
         if (end(now)) {
             return Renewal.TOO_LATE;
@@ -66,7 +65,7 @@ final class TimedLease {
         return Renewal.DONE;
     }
 
-    /** The note was taken back, or that has failed; returns whether the lease's time has begun anew. */
+    /** Ends an attempt to clear the checkpoint, and returns true if the lease was renewed. */
     synchronized boolean endClearing(boolean cleared, long now) {
         clearing--;
         if (!cleared || ending) {
@@ -76,7 +75,9 @@ final class TimedLease {
         return true;
     }
 
-    /** The whole seconds to be noted now, begun ones counted; 0 where there is nothing to note. */
+    /**
+     * Begins a checkpoint. Returns the remaining TTL in seconds, rounded up, or 0 if no checkpoint should be proposed.
+     */
     synchronized long beginNote(long now) {
         long left = Math.ceilDiv(endsAt - now, Pace.SECOND);
         if (noting || clearing > 0 || left <= 0 || left >= ttlSeconds) {
@@ -86,13 +87,13 @@ final class TimedLease {
         return left;
     }
 
-    /** @param applied false where it is not known whether the note will be applied */
+    /** Ends a checkpoint. If {@code applied} is false, its outcome is unknown, so it is assumed to exist. */
     synchronized void endNote(boolean applied) {
         noting = false;
         noted |= !applied;
     }
 
-    /** The log has noted this. */
+    /** Records an applied checkpoint. */
     synchronized void noted(long remainingSeconds) {
         noted = remainingSeconds > 0;
     }

@@ -1,4 +1,4 @@
-/** Leases: what is stored of them, and on the leader the clock that ends them. */
+/** Leases: their stored state, and the timers that expire them on the leader. */
 @NullMarked
 package dev.quoin.core.lease;
 

@@ -12,9 +12,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log carries: an encoded {@code InternalRaftRequest} with one operation. A client's request is wrapped as it
- * came, without decoding: a header with an id that only the proposer knows, and the user who asks, stands in front,
- * then the operation.
+ * The command in a log entry: an encoded {@code InternalRaftRequest} with one operation. A client's request is wrapped
+ * without decoding. It follows a header with the user and a request ID that only the proposer recognizes.
  */
 public final class Envelope {
     private static final int HEADER_TAG = Wire.tag(InternalRaftRequest.HEADER_FIELD_NUMBER, Wire.LENGTH);
@@ -32,7 +31,7 @@ public final class Envelope {
     private ByteBuffer content = ByteBuffer.allocate(0);
     private byte @Nullable [] mark;
 
-    /** Wraps a request: one copy of its bytes, behind a header with the id and, where a user is known, the user. */
+    /** Wraps a request with one copy of its bytes, after a header with the ID and the user, if there is one. */
     static byte[] wrap(long id, Proposal proposal) {
         byte[] user = proposal.caller().headerFields();
         ByteBuffer request = proposal.request();
@@ -54,7 +53,7 @@ public final class Envelope {
         return out;
     }
 
-    /** Reads an envelope. The last operation counts if, against the rule, there are several. */
+    /** Parses an envelope. If a malformed one has several operations, the last one counts. */
     public Envelope read(byte[] command) {
         ByteBuffer whole = ByteBuffer.wrap(command);
         id = 0;
@@ -71,7 +70,7 @@ public final class Envelope {
     private void take(ByteBuffer whole) {
         switch (fields.field()) {
             case InternalRaftRequest.HEADER_FIELD_NUMBER -> readHeader(whole);
-            // The place of the id in logs of early etcd versions.
+            // Early etcd versions stored the request ID in this field.
             case InternalRaftRequest.ID_FIELD_NUMBER -> id = id == 0 ? fields.number() : id;
             default -> {
                 operation = fields.field();
@@ -93,7 +92,7 @@ public final class Envelope {
                 case RequestHeader.AUTH_REVISION_FIELD_NUMBER -> authRevision = header.number();
                 case Caller.MARK_FIELD_NUMBER -> mark = header.bytes();
                 default -> {
-                    // A field of a newer protocol: ignored, as protobuf would.
+                    // Ignore unknown fields, as protobuf does.
                 }
             }
         }
@@ -102,7 +101,7 @@ public final class Envelope {
         }
     }
 
-    /** Entry after entry tends to be of the same user. */
+    /** Reuses the last caller if possible, because consecutive entries often have the same user. */
     private Caller same(byte[] username, long authRevision) {
         if (authRevision != last.authRevision() || !Arrays.equals(username, lastName)) {
             last = Caller.of(new String(username, UTF_8), authRevision);
@@ -111,27 +110,27 @@ public final class Envelope {
         return last;
     }
 
-    /** The id that the proposer knows. */
+    /** Returns the proposer's request ID. */
     public long id() {
         return id;
     }
 
-    /** The user who asked. */
+    /** Returns the user who made the request. */
     public Caller caller() {
         return caller;
     }
 
-    /** The mark of a request that is traced, or null. */
+    /** Returns the trace mark, or null if the request is not traced. */
     public byte @Nullable [] mark() {
         return mark;
     }
 
-    /** The field of {@code InternalRaftRequest} that stands in it, 0 when none. */
+    /** Returns the operation's field number in {@code InternalRaftRequest}, or 0 if there is none. */
     public int operation() {
         return operation;
     }
 
-    /** The operation's bytes, on the heap. */
+    /** Returns the encoded operation, in a heap buffer. */
     public ByteBuffer content() {
         return content;
     }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * Commands that came while nobody led, in their order, for as long as somebody waits for them. An election is over long
- * before a client gives up, so most of them are carried out in the end. Safe for use by any thread.
+ * Queues the commands that arrive while there is no leader, for as long as their requests are pending. Elections end
+ * long before clients time out, so most of them are eventually applied. Thread-safe.
  */
 final class Leaderless {
     private final LongPredicate isPending;
@@ -19,19 +19,19 @@ final class Leaderless {
     record Command(long id, byte[] encoded) {}
 
     /**
-     * With a bound.
+     * Creates an empty queue.
      *
-     * @param isPending whether somebody waits for a request still
-     * @param maxBytes that all commands together may have
+     * @param isPending tests whether a request is still pending
+     * @param maxBytes the maximum total size of the commands
      */
     Leaderless(LongPredicate isPending, long maxBytes) {
         this.isPending = isPending;
         this.maxBytes = maxBytes;
     }
 
-    /** @return false when there is no room for it */
+    /** Appends a command, or returns false if the queue is full. */
     synchronized boolean add(long id, byte[] encoded) {
-        // The oldest run out of time first.
+        // The oldest commands time out first.
         while (!commands.isEmpty() && !isPending.test(commands.getFirst().id)) {
             bytes -= commands.removeFirst().encoded.length;
         }
@@ -43,7 +43,7 @@ final class Leaderless {
         return true;
     }
 
-    /** All of them, which are then no longer here. */
+    /** Removes and returns all commands, in order. */
     synchronized List<Command> takeAll() {
         List<Command> all = new ArrayList<>(commands);
         commands.clear();

@@ -5,7 +5,7 @@ import dev.quoin.api.host.Clock;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.trace.Tracing;
 
-/** Sees how long a traced request waits until the consensus engine begins with it. */
+/** Measures how long a traced request is queued before the consensus engine starts on it. */
 final class MarkedOffer implements DropListener {
     private final DropListener listener;
     private final Tracing tracing;

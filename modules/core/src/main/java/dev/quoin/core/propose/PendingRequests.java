@@ -7,22 +7,19 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of this member that are on their way through the log, by id. A ring of fixed size: an id's low bits are
- * its place, so taking one out costs no search, and when the ring is full further requests are refused. Safe for use by
- * any thread.
+ * This member's proposed requests that await their outcome, by ID. The low bits of an ID index a fixed-size ring, so
+ * removal needs no search. Requests are refused while the ring is full. Thread-safe.
  */
 public final class PendingRequests {
     private static final int MEMBER_SHIFT = 48;
     private static final int TIME_SHIFT = 8;
-    /**
-     * A place may be held by a request that is slow; then a few more places are tried before the ring counts as full.
-     */
+    /** The number of slots to try before the ring counts as full, because slow requests may still occupy some. */
     private static final int TRIES = 64;
-    /** The part of an id that counts. */
+    /** The mask for the sequence number in an ID. */
     private static final long COUNT = ~(-1L << MEMBER_SHIFT);
     /**
-     * Once in so many looks all places are looked at, for a request whose thread stood still between taking a count and
-     * taking its place.
+     * The number of expiry passes between full scans. A full scan finds a request whose thread was paused between
+     * taking its sequence number and filling its slot.
      */
     private static final int FULL_LOOK = 64;
 
@@ -31,7 +28,8 @@ public final class PendingRequests {
     private final long prefix;
     private final AtomicLong sequence;
     /**
-     * Everything up to this count was answered when it was last looked at; with the next two, {@link #expire}'s alone.
+     * All requests up to this sequence number had completed at the last pass. Only {@link #expire} uses this field and
+     * the next two.
      */
     private long settled;
 
@@ -56,10 +54,10 @@ public final class PendingRequests {
     }
 
     /**
-     * With ids that no other member and no earlier run of this one has used: the member's low 16 bits, then a count
-     * that starts with the time.
+     * Creates an empty ring. An ID consists of the member ID's low 16 bits and a sequence number seeded from the wall
+     * clock, so that it differs from the IDs of other members and earlier runs.
      *
-     * @param capacity how many may be pending, a power of two
+     * @param capacity the maximum number of pending requests, a power of two
      */
     public PendingRequests(long memberId, long wallMillis, int capacity) {
         ring = new AtomicReferenceArray<>(capacity);
@@ -75,11 +73,11 @@ public final class PendingRequests {
     }
 
     /**
-     * Takes a place.
+     * Registers a request.
      *
-     * @param deadlineNanos after which {@link #expire} gives it up
+     * @param deadlineNanos the time after which {@link #expire} fails it
      * @param cost reported to the listener when the request is removed
-     * @return the id, or 0 when too many are pending
+     * @return the ID, or 0 if too many requests are pending
      */
     long add(Waiter waiter, long deadlineNanos, long cost) {
         for (int i = 0; i < TRIES; i++) {
@@ -107,7 +105,7 @@ public final class PendingRequests {
         return found.waiter;
     }
 
-    /** How many wait now; looks at all places. */
+    /** Returns the number of pending requests. Scans the whole ring. */
     public int count() {
         int count = 0;
         for (int i = 0; i < ring.length(); i++) {
@@ -116,16 +114,16 @@ public final class PendingRequests {
         return count;
     }
 
-    /** Whether somebody waits for a request still. */
+    /** Returns true if a request is still pending. */
     boolean isPending(long id) {
         Pending found = ring.get(place(id));
         return found != null && found.id == id;
     }
 
     /**
-     * Gives a request another id, as if it had been added now; its deadline stays.
+     * Gives a request a new ID, as if it had just been added, but keeps its deadline.
      *
-     * @return the id, or 0 when nobody waits for it any more
+     * @return the new ID, or 0 if the request is no longer pending
      */
     long renew(long id) {
         int place = place(id);
@@ -141,9 +139,9 @@ public final class PendingRequests {
     }
 
     /**
-     * Gives up what is past its deadline: it may still be applied, but nobody waits any more. Looks only at the places
-     * taken since the oldest request that was still pending at the last look, so that a member at rest does next to
-     * nothing. By one thread.
+     * Fails the requests whose deadline has passed, although they may still be applied. Normally scans only the slots
+     * from the oldest request that was pending at the last pass, so that an idle member does almost no work. Called by
+     * one thread.
      */
     public void expire(long nowNanos) {
         listener.tick(nowNanos);
@@ -163,12 +161,12 @@ public final class PendingRequests {
                 fail(found, EtcdError.TIMEOUT);
             }
         }
-        // A count that was issued a moment ago may not have its place yet.
+        // A sequence number that was just issued may not be in its slot yet.
         settled = Math.min(oldest - 1, issuedBefore);
         issuedBefore = issued;
     }
 
-    /** This member knows the leader of a term now: what is added from now on goes to that one. */
+    /** Records that the leader of a term is known. Requests added from now on go to that leader. */
     public synchronized void leaderFound(long term) {
         if (term > leaderTerm) {
             leaderTerm = term;
@@ -177,9 +175,9 @@ public final class PendingRequests {
     }
 
     /**
-     * The first entry of a term has been applied: nothing of an earlier leader's log can follow. What was sent to an
-     * earlier leader and has not been applied is lost, unless it is still on its way to somebody; so the error says
-     * that it is not known.
+     * Fails the requests sent to earlier leaders, once the first entry of a new term is applied. No entry of an earlier
+     * term can follow, so such a request is lost unless it is still in transit to another member. The error therefore
+     * reports an unknown outcome.
      */
     public void termBegun(long term) {
         long last;
@@ -197,7 +195,7 @@ public final class PendingRequests {
         }
     }
 
-    /** Answers all with an error, at the end. */
+    /** Fails all pending requests when the member stops. */
     public void failAll(EtcdError error) {
         listener.stopping(error);
         for (int i = 0; i < ring.length(); i++) {

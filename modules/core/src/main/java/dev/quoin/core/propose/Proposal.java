@@ -6,27 +6,26 @@ import dev.quoin.protocol.internal.InternalRaftRequest;
 import java.nio.ByteBuffer;
 
 /**
- * A request for the log.
+ * A request to append to the log.
  *
- * @param caller who asks
- * @param operation the field of {@code InternalRaftRequest} that the request is
- * @param request its encoded form: what remains in the buffer, whose position stays
- * @param priority decides whether it is still taken under overload
+ * @param caller the user who made the request
+ * @param operation the request's field number in {@code InternalRaftRequest}
+ * @param request the encoded request in the buffer's remaining bytes; the position is never changed
+ * @param priority decides whether it is accepted under overload
  */
 public record Proposal(Caller caller, int operation, ByteBuffer request, Priority priority) {
-    /** A request with the priority that its operation has. */
+    /** Creates a proposal with the default priority of its operation. */
     public static Proposal of(Caller caller, int operation, ByteBuffer request) {
         return new Proposal(caller, operation, request, priority(operation));
     }
 
-    /** A request that this member makes of its own accord. */
+    /** Creates a proposal that originates from this member and not from a client. */
     public static Proposal own(int operation, byte[] request) {
         return of(Caller.ANONYMOUS, operation, ByteBuffer.wrap(request));
     }
 
     /**
-     * Operations that relieve an overloaded cluster are urgent: they end leases, keep their times, and raise or lift
-     * alarms.
+     * Returns the default priority. Operations that relieve overload are urgent: revocations, checkpoints and alarms.
      */
     static Priority priority(int operation) {
         return switch (operation) {

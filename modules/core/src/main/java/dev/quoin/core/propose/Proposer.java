@@ -35,13 +35,13 @@ public final class Proposer {
     private final LongAdder failed = new LongAdder();
 
     /**
-     * With limits.
+     * Creates a proposer.
      *
-     * @param timeoutNanos how long a request may take
-     * @param maxRequestBytes the largest command
+     * @param timeoutNanos the request timeout
+     * @param maxRequestBytes the maximum command size
      * @param heapBytes the heap for waiting requests; requests in flight take at most half as much
-     * @param urgentRevokes whether ends of leases are taken where other requests are refused for overload
-     * @param tracing null where nothing is traced
+     * @param urgentRevokes whether lease revocations are accepted while other requests are refused for overload
+     * @param tracing null if tracing is off
      */
     public Proposer(
             ConsensusNode consensus,
@@ -69,7 +69,7 @@ public final class Proposer {
      * Proposes a request.
      *
      * @param proposal its bytes are copied before this returns
-     * @param waiter gets the outcome, or the error why there will be none
+     * @param waiter receives the outcome, or the error that prevents one
      */
     public void propose(Proposal proposal, Waiter waiter) {
         if (proposal.request().remaining() > maxRequestBytes) {
@@ -148,7 +148,7 @@ public final class Proposer {
                 : Priority.NORMAL;
     }
 
-    /** How many requests were refused or lost before they came into the log. */
+    /** Returns the number of requests that were refused or dropped before they reached the log. */
     public long failed() {
         return failed.sum();
     }
@@ -181,8 +181,8 @@ public final class Proposer {
     }
 
     /**
-     * Somebody leads: what waited for that goes on its way. With ids of its own, because what earlier leaders were
-     * given under the old ones is about to be given up.
+     * Proposes the queued requests again once a leader is known. They get new IDs, because the IDs that were issued
+     * under earlier leaders are about to be failed.
      */
     public void leaderFound() {
         Envelope envelope = new Envelope();

@@ -6,10 +6,10 @@ import dev.quoin.core.answer.Outcome;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for the outcome of a request it proposed. Called once, on whatever thread knows first; must not block. */
+/** Receives the outcome of a proposed request. Called once, on any thread. Must not block. */
 @FunctionalInterface
 public interface Waiter {
-    /** The outcome. */
+    /** Delivers the outcome. */
     void done(Outcome outcome);
 
     /** Keeps a request that has to wait in its transport's memory, or returns null. See {@link Call#hold}. */

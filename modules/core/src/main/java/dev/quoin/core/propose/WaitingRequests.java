@@ -27,7 +27,11 @@ final class WaitingRequests {
 
     private volatile int size;
 
-    /** @param held owns the proposal's bytes; null if they are on the heap */
+    /**
+     * A waiting request.
+     *
+     * @param held owns the proposal's bytes; null if they are on the heap
+     */
     record Request(
             Proposal proposal,
             Waiter waiter,

@@ -1,4 +1,4 @@
-/** The way of a request into the log, and of its outcome back to the caller. */
+/** The write path: proposing requests to the log, and returning their outcomes to the callers. */
 @NullMarked
 package dev.quoin.core.propose;
 

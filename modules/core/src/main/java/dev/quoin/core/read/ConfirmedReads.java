@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * Reads for which a quorum has confirmed the leader. They begin as soon as the store holds everything that was
- * acknowledged before them. The thread that applies lets them go itself, before it answers the writes of a batch: so no
- * other thread is woken for them, and no answer holds them up. Safe for use by any thread.
+ * Holds reads whose read index a quorum has confirmed, until the store has applied that index. The apply thread
+ * releases them itself, before it responds to the writes of a batch, so no other thread is woken and write responses do
+ * not delay them. Thread-safe.
  */
 public final class ConfirmedReads {
     private final Queue<Round> rounds = new ArrayDeque<>();
     private volatile long applied;
-    /** How many reads wait; spares the thread that applies the lock while none does. */
+    /** The number of waiting reads. Lets the apply thread skip the lock if there are none. */
     private volatile int size;
 
     private boolean closed;
 
-    /** @param applied the index up to which the store holds the log */
+    /** Creates an empty queue for a store with this applied index. */
     public ConfirmedReads(long applied) {
         this.applied = applied;
     }
 
-    /** The store holds the log up to this index; by the thread that applies. */
+    /** Advances the applied index, and releases the reads that waited for it. Apply thread only. */
     public void applied(long index) {
         applied = index;
         if (size > 0) {
@@ -32,12 +32,12 @@ public final class ConfirmedReads {
         }
     }
 
-    /** Takes reads that may begin at an index. Indexes never fall from one call to the next. */
+    /** Adds reads that may start once an index is applied. The index must not decrease between calls. */
     void add(long index, List<WaitingRead> reads) {
         if (index <= applied) {
             reads.forEach(WaitingRead::begin);
         } else if (enqueue(new Round(index, reads))) {
-            // The index may have been applied before the other thread could see that anybody waits.
+            // The apply thread may have reached the index before it could see the waiting reads.
             release();
         } else {
             reads.forEach(read -> read.refuse(EtcdError.STOPPED));
@@ -48,7 +48,7 @@ public final class ConfirmedReads {
         return size;
     }
 
-    /** Moves reads whose time is up to another list. */
+    /** Moves the reads whose deadline has passed to {@code late}. */
     synchronized void expire(long now, List<WaitingRead> late) {
         for (Round round : rounds) {
             round.reads = WaitingRead.withoutLate(round.reads, now, late);
@@ -57,7 +57,7 @@ public final class ConfirmedReads {
         count();
     }
 
-    /** Refuses all that wait, and all that come later and would have to wait. */
+    /** Fails all waiting reads, and all later ones that would have to wait. */
     void close() {
         List<WaitingRead> refused = new ArrayList<>();
         synchronized (this) {

@@ -17,15 +17,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Lets reads begin once they are linearizable. Where the consensus engine says that they are already, they begin at
- * once on their event loop. Else all that wait share a round, in which a quorum confirms the leader. The next round
- * begins when the one before is confirmed, while its reads may still wait for the store. A round that fails because
- * leadership moves is repeated until the reads' time is up: reading twice does no harm. Safe for use by any thread.
+ * Delays reads until they are linearizable, using ReadIndex (Raft thesis, section 6.4). Thread-safe.
+ *
+ * <p>If the consensus engine reports that reading is already safe, a read starts immediately on its event loop.
+ * Otherwise all waiting reads share a round, in which a quorum confirms the leader. The next round starts once the
+ * previous one is confirmed, even if its reads still wait for the store. A round that fails because of a leader change
+ * is retried until the reads time out, which is safe because reads are idempotent.
  */
 public final class LinearizableReads implements AutoCloseable {
     private static final int INBOX = 1024;
     private static final int MAX_WAITING = 1 << 16;
-    /** Probes of the member itself still find room where clients do not. */
+    /** Reserves capacity for the member's own probes when clients have filled the queue. */
     private static final int MAX_WAITING_URGENT = MAX_WAITING + 1024;
 
     private static final long RETRY = 50_000_000L;
@@ -39,16 +41,16 @@ public final class LinearizableReads implements AutoCloseable {
     private final Meters.Counter failed;
     private final Meters.Counter slow;
     private List<WaitingRead> waiting = new ArrayList<>();
-    /** Those of the round that is under way. */
+    /** The reads of the current round. */
     private List<WaitingRead> asking = List.of();
 
     private boolean roundUnderWay;
     private boolean expiring;
 
     /**
-     * Reads of the store.
+     * Creates the barrier for reads of the store.
      *
-     * @param confirmed hears what is applied
+     * @param confirmed tracks the applied index
      * @param timeoutNanos how long a read may wait
      */
     public LinearizableReads(ConsensusNode consensus, ConfirmedReads confirmed, Host host, long timeoutNanos) {
@@ -72,17 +74,17 @@ public final class LinearizableReads implements AutoCloseable {
     }
 
     /**
-     * Reads of what the leader keeps beside the state: they wait until a quorum has confirmed it, and not for what it
-     * still has to apply.
+     * Creates a barrier for reads of the leader's unreplicated state. They wait until a quorum confirms the leader, but
+     * not for committed entries to be applied.
      */
     public static LinearizableReads ofLeader(ConsensusNode consensus, Host host, long timeoutNanos) {
         return new LinearizableReads(consensus, new ConfirmedReads(Long.MAX_VALUE), "leader-check", host, timeoutNanos);
     }
 
     /**
-     * Runs a read for a call once it is linearizable. What the read throws, and a refusal, becomes the call's error.
+     * Runs a read for a call once it is linearizable. A refusal or an exception from the read fails the call.
      *
-     * @param call runs the read on its event loop, on which the caller is too
+     * @param call the call, on whose event loop both the caller and the read run
      */
     public void begin(Call call, Runnable read) {
         begin(call.loop(), Priority.NORMAL, guarded(call, read), error -> Answers.fail(call, error));
@@ -91,7 +93,7 @@ public final class LinearizableReads implements AutoCloseable {
     private static Runnable guarded(Call call, Runnable read) {
         return () -> {
             if (call.isCancelled()) {
-                // Nobody waits for it any more: a client that takes its calls back at once costs no reads.
+                // Skip the read, so that a client that cancels its calls immediately causes no read load.
                 return;
             }
             try {
@@ -105,10 +107,10 @@ public final class LinearizableReads implements AutoCloseable {
     /**
      * Runs a read once it is linearizable.
      *
-     * @param loop runs the read; the caller is on it too
-     * @param priority decides whether the read may still wait where many wait already
+     * @param loop runs the read; the caller must be on it
+     * @param priority selects the limit on waiting reads
      * @param read must not throw
-     * @param refused gets the error when it cannot be, on the loop
+     * @param refused receives the error on the loop if the read cannot run
      */
     public void begin(Executor loop, Priority priority, Runnable read, Consumer<EtcdError> refused) {
         if (consensus.isReadSafeNow()) {
@@ -119,9 +121,8 @@ public final class LinearizableReads implements AutoCloseable {
     }
 
     /**
-     * Runs a step of the member's own work once a quorum has confirmed the leader, and all that was committed by then
-     * is applied. A single member waits for that too. Both callbacks run on any thread, and must neither block nor
-     * throw.
+     * Runs an internal task once a quorum has confirmed the leader and all entries committed by then are applied. This
+     * also waits in a single-member cluster. Both callbacks run on any thread, and must neither block nor throw.
      */
     public void barrier(Priority priority, Runnable passed, Consumer<EtcdError> refused) {
         await(Runnable::run, priority, passed, refused);
@@ -154,11 +155,11 @@ public final class LinearizableReads implements AutoCloseable {
         return true;
     }
 
-    /** Rounds follow each other on the thread that learns of the end of the one before: no other is woken for that. */
+    /** Runs rounds. Each starts on the thread that completes the previous one, so that no other thread is woken. */
     private void round() {
         while (beginRound()) {
-            // Set by whichever comes first, the end of the question or its answer. The other begins the next round: so
-            // calls do not pile up where answers come at once.
+            // The return from readIndex races with its callback. The second to finish starts the next round, so the
+            // stack does not grow if callbacks are synchronous.
             AtomicBoolean oneIsDone = new AtomicBoolean();
             consensus.readIndex(new Completion<>() {
                 @Override
@@ -193,7 +194,9 @@ public final class LinearizableReads implements AutoCloseable {
         return taken;
     }
 
-    /** A round may take as long as a read may wait, and a read that waits for the next one would wait twice as long. */
+    /**
+     * Times out overdue reads. A round can last a full timeout, so a read queued for the next could wait twice as long.
+     */
     private void expire() {
         long now = host.clock().nanoTime();
         List<WaitingRead> late = new ArrayList<>();

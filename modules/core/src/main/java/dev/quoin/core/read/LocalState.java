@@ -5,15 +5,15 @@ import dev.quoin.core.store.Store;
 import dev.quoin.core.tuning.Tuning;
 
 /**
- * The state of this member, from which services answer.
+ * The local state from which this member's services respond.
  *
- * @param store what this member has applied
- * @param views of the store, lent to event loops
- * @param headers name this member and its cluster
- * @param tuning says how the store is read
+ * @param store the state that this member has applied
+ * @param views the store views lent to event loops
+ * @param headers identifies this member and its cluster
+ * @param tuning the settings for reading the store
  */
 public record LocalState(Store store, LoopViews views, ResponseHeaders headers, Tuning tuning) {
-    /** Begins to lend views of a store. */
+    /** Creates the state with new {@link LoopViews}. */
     public LocalState(Store store, ResponseHeaders headers, Tuning tuning) {
         this(store, new LoopViews(store, tuning.shareViews()), headers, tuning);
     }

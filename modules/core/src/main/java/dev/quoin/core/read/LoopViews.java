@@ -6,22 +6,22 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lends views to short reads on event loops. Reads that a loop serves in one go share a view as long as nothing is
- * committed in between; the view is closed when the loop has gone through what was waiting, so an idle loop holds none.
+ * Lends views to short reads on event loops. Reads in one pass of a loop share a view unless a commit intervenes. The
+ * view is closed after the loop has run its queued tasks, so an idle loop holds none.
  */
 public final class LoopViews {
     private final Store store;
     private final boolean shared;
     private final ThreadLocal<Slot> slots = ThreadLocal.withInitial(Slot::new);
 
-    /** @param shared false gives each read a view of its own */
+    /** Creates the lender. If {@code shared} is false, each read gets its own view. */
     public LoopViews(Store store, boolean shared) {
         this.store = store;
         this.shared = shared;
     }
 
     /**
-     * A view of all that is committed now. Used before the caller returns to its loop; not closed by it.
+     * Returns a view of the committed state. The caller must not close it, or use it after returning to its loop.
      *
      * @param loop the event loop that the caller runs on
      */
@@ -33,12 +33,12 @@ public final class LoopViews {
         return slot.current(store, loop);
     }
 
-    /** Takes the view last lent away from the loop: the caller may use it on another thread, and closes it. */
+    /** Transfers ownership of the last lent view to the caller, who may use it on another thread and must close it. */
     public void detach(StoreView view) {
         slots.get().detach(view);
     }
 
-    /** Knows nothing of the store while it lends nothing: a thread outlives the node, and would keep all of it. */
+    /** One thread's view. An idle slot must not reference the store, because the thread outlives the node. */
     private static final class Slot {
         private @Nullable StoreView view;
         private long commits;
@@ -54,7 +54,7 @@ public final class LoopViews {
             held = store.openView();
             view = held;
             if ((commits & 1) != 0) {
-                // A commit is on its way: what the view holds is consistent, but not what the number stands for.
+                // A commit is in progress. The view is consistent, but the counter does not identify it.
                 commits = -1;
             }
             scheduleRelease(loop);

@@ -16,11 +16,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a range whose size is known and which is not in memory: what was put together of it, then the rest,
- * read again from the same view while the client takes it. Used by one thread at a time; closes the view.
+ * Streams a range response whose size is known but which is not in memory. It sends the buffered part, and then reads
+ * the rest again from the same view as the client consumes it. Used by one thread at a time. Closes the view.
  */
 final class MeasuredRange implements PacedStream.Pieces {
-    /** What a record wastes at the end of a piece is not worth another piece. */
+    /** Leaves slack at the end of a chunk, so that the last record rarely needs another one. */
     private static final int PIECE_BYTES = ResponseChunks.LARGEST - (8 << 10);
 
     private final Call call;
@@ -45,11 +45,11 @@ final class MeasuredRange implements PacedStream.Pieces {
         tail = read.tail();
         size = Math.toIntExact(read.size() + tail.size());
         head = read.head();
-        // Its cursor would hold memory of the backend that was replaced meanwhile, until the client has taken all.
+        // Otherwise its cursor would pin obsolete backend memory until the client has read everything.
         read.close();
     }
 
-    /** The bytes of the whole answer. */
+    /** Returns the size of the whole response in bytes. */
     int size() {
         return size;
     }
@@ -92,7 +92,7 @@ final class MeasuredRange implements PacedStream.Pieces {
 
     @Override
     public void close() {
-        // Where the client gave up, nobody hears of it, but the call is counted and gets back the memory that it lent.
+        // If the client has canceled, it never sees this status, but closing counts the call and frees its buffers.
         call.close(StatusCode.CANCELLED, "");
         view.close();
     }

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The course of a call with one request and a long answer: the answer is made piece by piece on a reader thread, and
- * none is made while the client does not take what was sent.
+ * The listener for a call with one request and a long response. A reader thread produces the response in chunks, and
+ * pauses while the client applies backpressure.
  */
 public final class PacedStream implements CallListener, Runnable {
     private final Call call;
@@ -21,27 +21,27 @@ public final class PacedStream implements CallListener, Runnable {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private volatile @Nullable Pieces pieces;
 
-    /** The answer, as it is made. Used by one thread at a time. */
+    /** Produces the chunks of a response. Used by one thread at a time. */
     public interface Pieces extends AutoCloseable {
         /**
-         * Sends some pieces; called while the client takes them.
+         * Sends some chunks. Called repeatedly as the client consumes them.
          *
          * @return true after the last one
          */
         boolean send();
 
-        /** The answer has ended, complete or not; called once. */
+        /** Called once when the response ends, whether or not it is complete. */
         @Override
         default void close() {}
     }
 
-    /** Makes an answer for a request. */
+    /** Creates the response for a request. */
     @FunctionalInterface
     public interface Opener {
         /**
-         * Called on the event loop. What it throws becomes the call's error.
+         * Called on the event loop. An exception fails the call.
          *
-         * @param begin takes the answer, now or later on the same loop
+         * @param begin receives the response, immediately or later on the same loop
          */
         void open(Call call, ByteBuffer request, Consumer<Pieces> begin);
     }
@@ -54,7 +54,7 @@ public final class PacedStream implements CallListener, Runnable {
         call.request(1);
     }
 
-    /** For an answer to a request that was taken already; {@link #begin} gives the answer. */
+    /** Creates a stream for a request that was already received. {@link #begin} supplies the response. */
     PacedStream(Call call, Readers readers) {
         this.call = call;
         this.readers = readers;
@@ -80,7 +80,7 @@ public final class PacedStream implements CallListener, Runnable {
 
     private void schedule() {
         if (pieces != null && scheduled.compareAndSet(false, true) && !readers.offer(this)) {
-            // Nobody else runs it now, and nobody will: it stays scheduled for good.
+            // No other thread can run this stream now or later, because the scheduled flag stays set.
             Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
             end();
         }
@@ -89,14 +89,14 @@ public final class PacedStream implements CallListener, Runnable {
     @Override
     public void run() {
         boolean over = sendPieces();
-        // Only now may another thread take over; what became ready meanwhile is seen here.
+        // Another thread may take over only from here on. The check below catches readiness that arrived meanwhile.
         scheduled.set(false);
         if (!over && (call.isReady() || call.isCancelled())) {
             schedule();
         }
     }
 
-    /** True when nothing is left to send. */
+    /** Sends chunks, and returns true if none remain. */
     private boolean sendPieces() {
         Pieces rest = pieces;
         if (rest == null) {
@@ -129,7 +129,7 @@ public final class PacedStream implements CallListener, Runnable {
         schedule();
     }
 
-    /** What is left is closed where it is made, so that nobody closes it under the maker's hands. */
+    /** Leaves the cleanup to a reader thread, so that the producer is never closed while it runs. */
     @Override
     public void onCancel() {
         schedule();

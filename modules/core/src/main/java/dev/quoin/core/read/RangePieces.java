@@ -18,17 +18,20 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is left of a streamed range. Header, count and more come with the last piece. Used by one thread at a time. */
+/**
+ * Produces the chunks of a streamed range. The last chunk carries the header, {@code count} and {@code more}. Used by
+ * one thread at a time.
+ */
 final class RangePieces implements PacedStream.Pieces {
-    /** Two pieces of memory, less what a record in between may waste. */
+    /** Two buffers, less the space that a record at their boundary may waste. */
     private static final long PIECE_BYTES = 2 * ResponseChunks.LARGEST - (8 << 10);
     /**
-     * Pieces that are made in one go: a connection writes about as much at once, and going on costs a view, a cursor
-     * and a change of threads.
+     * Chunks per run. A connection writes about this much at once, and resuming costs a view, a cursor and a thread
+     * switch.
      */
     private static final int BURST = 4;
 
-    /** Most answers are small. */
+    /** The first buffer is small, because most responses are. */
     private static final int FIRST_BYTES = 4 << 10;
 
     private final Store store;
@@ -41,7 +44,7 @@ final class RangePieces implements PacedStream.Pieces {
     private long revision;
     private long count;
     private long sent;
-    /** Records behind {@link #from} were sent from the scan under way. */
+    /** True if the current scan has sent records that {@link #from} has not been advanced past. */
     private boolean passing;
 
     RangePieces(Store store, RangeQuery query, ResponseHeaders headers, Call call) {
@@ -74,7 +77,7 @@ final class RangePieces implements PacedStream.Pieces {
         return false;
     }
 
-    /** The first piece fixes the revision for all; later ones find it compacted, perhaps. */
+    /** Fixes the revision at the first chunk. Later chunks fail if it has been compacted since. */
     private void pin(StoreView view) {
         revision = view.checkRevision(revision);
         if (headerRevision == 0) {
@@ -101,7 +104,7 @@ final class RangePieces implements PacedStream.Pieces {
         return query.limit() > 0 && sent == query.limit();
     }
 
-    /** Goes on behind the last record sent, which the scan still stands on. */
+    /** Advances {@link #from} past the last record sent, on which the scan is still positioned. */
     private void pass(KeyScan scan) {
         if (passing) {
             from = Keys.after(fields.read(scan.record()).key());
@@ -115,7 +118,7 @@ final class RangePieces implements PacedStream.Pieces {
                 : view.count(new KeyRange(from, query.range().to(), false), revision);
     }
 
-    /** Whether another record fits the piece, and is wanted. */
+    /** Appends a record, and returns true if the chunk and the limit allow another. */
     private boolean take(ByteBuffer record, ResponseChunks out) {
         sent++;
         passing = true;

@@ -16,12 +16,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Answers ranges. A short one is answered on the event loop it came in on; one that turns out to be long goes on in
- * slices on a reader thread, so that it holds up neither the loop nor other long ones. One for which the transport's
- * memory is short is only measured from there on, and read a second time while the client takes it.
+ * Serves range requests. A short range completes on the event loop that received it. A long one continues in slices on
+ * a reader thread, so that it blocks neither the loop nor other long ranges. If the transport runs low on memory, the
+ * rest is only measured, and then read again as the client consumes it.
  */
 public final class RangeServer {
-    /** An event loop reads so much for one range at most. */
+    /** The maximum number of bytes that an event loop reads for one range. */
     private static final long LOOP_BYTES = 256 << 10;
 
     private static final int SLICE_KEYS = 4096;
@@ -36,7 +36,7 @@ public final class RangeServer {
     private final RangeTimes times;
     private final HeapBudget heap;
 
-    /** @param readers go on with long ranges */
+    /** Creates a server that continues long ranges on {@code readers}. */
     public RangeServer(
             LocalState state, Readers readers, KvCounts counts, ReadRules rules, RangeTimes times, HeapBudget heap) {
         this.views = state.views();
@@ -50,8 +50,8 @@ public final class RangeServer {
     }
 
     /**
-     * Answers a range; on the call's event loop. Throws what the answer should be where there is nothing to read or it
-     * may not be read. What is permitted is looked at after the view is taken, so that it is not older.
+     * Serves a range on the call's event loop, and throws the client's error if the revision is unavailable or access
+     * is denied. Permissions are checked after the view is opened, so that they are never older than the view.
      */
     public void serve(Call call, RangeQuery query) {
         counts.ranges.increment();
@@ -99,7 +99,7 @@ public final class RangeServer {
         return bytes;
     }
 
-    /** The rest of a long range, a slice at a time. */
+    /** Reads the rest of a long range, one slice at a time. */
     private final class Slices implements Runnable {
         private final Call call;
         private final RangeQuery query;
@@ -138,7 +138,7 @@ public final class RangeServer {
                     }
                 }
                 if (call.isCancelled()) {
-                    // Nobody hears of it, but the call gets back the memory that it lent.
+                    // The client never sees this status, but closing frees the call's buffers.
                     call.close(StatusCode.CANCELLED, "");
                 }
             } catch (RuntimeException e) {

@@ -11,7 +11,7 @@ import dev.quoin.core.store.Store;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/** Serves ranges as streams. While a stream waits it holds no view; it goes on at the revision it began with. */
+/** Serves streamed ranges. A paused stream holds no view, and resumes at its original revision. */
 public final class RangeStreams implements StreamHandler {
     private final Store store;
     private final LinearizableReads reads;
@@ -20,7 +20,6 @@ public final class RangeStreams implements StreamHandler {
     private final ReadRules rules;
     private final HeapBudget heap;
 
-    /** Serves from a store. */
     public RangeStreams(
             Store store,
             LinearizableReads reads,

@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Measures how long ranges take to be read, and logs slow ones. Safe for use by any thread. */
+/** Measures the latency of range reads, and logs slow ones. Thread-safe. */
 public final class RangeTimes {
     private static final Logger LOG = LoggerFactory.getLogger(RangeTimes.class);
 
@@ -22,13 +22,13 @@ public final class RangeTimes {
     private final Meters.Histogram failed;
     private final Meters.Counter slow;
 
-    /** @param slow what takes longer is logged */
+    /** Registers the metrics. Ranges that take longer than {@code slow} are logged. */
     public RangeTimes(Host host, Duration slow) {
         clock = host.clock();
         slowNanos = slow.toNanos();
         succeeded = histogram(host.meters(), true);
         failed = histogram(host.meters(), false);
-        // The same one that slow writes are counted in, as with etcd.
+        // As in etcd, slow reads and slow writes share this counter.
         this.slow = host.meters()
                 .counter(
                         "etcd_server_slow_apply_total",
@@ -51,7 +51,7 @@ public final class RangeTimes {
         failed.observeNanos(clock.nanoTime() - begun);
     }
 
-    /** @param responseBytes the size of the answer */
+    /** Records a successful range, and logs it if it was slow. */
     void ended(RangeQuery query, long begun, int responseBytes) {
         long nanos = clock.nanoTime() - begun;
         succeeded.observeNanos(nanos);

@@ -3,9 +3,13 @@ package dev.quoin.core.read;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.store.KeyRange;
 
-/** Tells whether a client may read a range. Must not block. */
+/** Authorizes a client to read a range. Must not block. */
 @FunctionalInterface
 public interface ReadRules {
-    /** @throws dev.quoin.core.answer.RequestException when it may not */
+    /**
+     * Checks the read permission.
+     *
+     * @throws dev.quoin.core.answer.RequestException if access is denied
+     */
     void requireRead(Call call, KeyRange range);
 }

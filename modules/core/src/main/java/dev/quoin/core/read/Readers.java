@@ -7,25 +7,25 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The threads for reads that are too long for an event loop. Each has a bounded inbox; a full one is an answer. Safe
- * for use by any thread.
+ * The thread pool for reads that are too long for an event loop. Each thread has a bounded inbox, and a read is refused
+ * if all are full. Thread-safe.
  */
 public final class Readers implements AutoCloseable {
     private static final int INBOX = 1024;
 
     private final List<Agent> agents = new ArrayList<>();
     private final AtomicInteger next = new AtomicInteger();
-    /** Reads that were accepted and have not begun. */
+    /** The number of accepted reads that have not started. */
     private final AtomicInteger waiting = new AtomicInteger();
 
     private volatile boolean closing;
 
-    /** Starts some threads. */
+    /** Starts the general reader threads. */
     public Readers(Host host, int threads) {
         this(host, "reader", threads);
     }
 
-    /** Starts some threads for a kind of read that must not hold up the others. */
+    /** Starts separate threads for a kind of read that must not delay the others. */
     public Readers(Host host, String name, int threads) {
         for (int i = 0; i < threads; i++) {
             agents.add(host.startAgent(name + "-" + i, INBOX, () -> {}));
@@ -33,9 +33,9 @@ public final class Readers implements AutoCloseable {
     }
 
     /**
-     * Hands a read, or its next slice, to one of the threads.
+     * Submits a read, or its next slice, to one of the threads.
      *
-     * @return false when too many wait
+     * @return false if all inboxes are full
      */
     public boolean offer(Runnable read) {
         waiting.incrementAndGet();
@@ -53,12 +53,12 @@ public final class Readers implements AutoCloseable {
         return false;
     }
 
-    /** Whether reads wait for a thread, so that a long one should let them have its own. */
+    /** Returns true if reads are waiting for a thread, so that a long read should yield. */
     public boolean othersWait() {
         return waiting.get() > 0;
     }
 
-    /** Returns true once the node waits for these threads to end. A read without slices has to ask. */
+    /** Returns true once the node waits for these threads to end. A read that is not sliced must poll this. */
     public boolean isClosing() {
         return closing;
     }

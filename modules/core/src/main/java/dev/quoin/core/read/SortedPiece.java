@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A streamed range in another order than that of keys: all of it has to be there before the first can be sent, so it is
- * one piece.
+ * A streamed range that is not in key order. It must be read completely before it can be sorted, so it is sent as one
+ * chunk.
  */
 final class SortedPiece implements PacedStream.Pieces {
     private static final int KEYS_A_STEP = 4096;

@@ -7,10 +7,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * A read that is not linearizable yet.
+ * A read that waits to become linearizable.
  *
- * @param loop runs the read, or what refuses it
- * @param deadline by the host's clock, in nanoseconds
+ * @param loop runs the read or the refusal callback
+ * @param deadline on the host's clock, in nanoseconds
  */
 record WaitingRead(Executor loop, Runnable read, Consumer<EtcdError> refused, long deadline) {
     void begin() {
@@ -21,9 +21,9 @@ record WaitingRead(Executor loop, Runnable read, Consumer<EtcdError> refused, lo
         loop.execute(() -> refused.accept(error));
     }
 
-    /** Those of a list whose time is not up; the others go to another list. */
+    /** Returns the reads whose deadline has not passed, and adds the others to {@code late}. */
     static List<WaitingRead> withoutLate(List<WaitingRead> reads, long now, List<WaitingRead> late) {
-        // They came in the order of their deadlines, but for those of a round that was repeated, which stand in front.
+        // Reads are in deadline order, and those of a retried round are at the front.
         if (reads.isEmpty() || now - reads.getFirst().deadline() <= 0) {
             return reads;
         }

@@ -1,4 +1,4 @@
-/** Reads on their way: when a read is linearizable, which view it uses, and on which thread it runs. */
+/** The read path: when a read is linearizable, which view it uses, and on which thread it runs. */
 @NullMarked
 package dev.quoin.core.read;
 

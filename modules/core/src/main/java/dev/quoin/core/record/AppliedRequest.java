@@ -8,9 +8,9 @@ import dev.quoin.protocol.record.RecordedRequest;
 import dev.quoin.protocol.rpc.TxnResponse;
 import java.nio.ByteBuffer;
 
-/** A request that was carried out, and what came of it. */
+/** An applied request and its outcome. */
 record AppliedRequest(long index, long time, long revision, byte[] command, String error, boolean succeeded) {
-    /** What one takes in memory beside its bytes, about. */
+    /** The approximate heap overhead per request, in addition to its command. */
     private static final int OVERHEAD = 100;
 
     static AppliedRequest of(long index, long time, long revision, byte[] command, Outcome outcome, boolean isTxn) {
@@ -25,7 +25,7 @@ record AppliedRequest(long index, long time, long revision, byte[] command, Stri
                 isTxn && response != null && hasSucceeded(response));
     }
 
-    /** Reads one field and keeps nothing: what a transaction has read can be large. */
+    /** Reads only the {@code succeeded} field, because a transaction's response can be large. */
     private static boolean hasSucceeded(byte[] response) {
         WireReader fields = new WireReader().reset(ByteBuffer.wrap(response));
         while (fields.next()) {

@@ -6,7 +6,7 @@ import dev.quoin.protocol.internal.InternalRaftRequest;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The recordings that run on this member. Where none does, a request costs the look at an empty list. */
+/** The active recordings on this member. If there are none, a request costs only a check of an empty list. */
 public final class Recorder {
     private static final int MOST = 4;
 
@@ -17,17 +17,17 @@ public final class Recorder {
         this.clock = clock;
     }
 
-    /** Whether anybody listens; any thread. */
+    /** Returns true if any recording is active. Thread-safe. */
     public boolean isOn() {
         return !running.isEmpty();
     }
 
     /**
-     * Tells of a request that was carried out; by the apply thread, in the order of the log.
+     * Records an applied request. Called by the apply thread, in log order.
      *
-     * @param operation its field in {@code InternalRaftRequest}
-     * @param command as it stands in the log; never changed afterwards
-     * @param revision the store's after it
+     * @param operation its field number in {@code InternalRaftRequest}
+     * @param command the command from the log, which must not be modified afterwards
+     * @param revision the store's revision after the request
      */
     public void carriedOut(long index, int operation, byte[] command, long revision, Outcome outcome) {
         if (isTold(operation)) {
@@ -49,12 +49,12 @@ public final class Recorder {
         };
     }
 
-    /** A snapshot has taken the place of the state, and with it of requests that nobody can tell of. */
+    /** Ends all recordings after a snapshot has replaced the state, because the requests that it covers are unknown. */
     public void stateReplaced(long index) {
         running.forEach(recording -> recording.lose(index));
     }
 
-    /** Lets a recording listen from now on. Returns false where too many do already. */
+    /** Activates a recording. Returns false if too many are active. */
     synchronized boolean begin(Recording recording) {
         return running.size() < MOST && running.add(recording);
     }

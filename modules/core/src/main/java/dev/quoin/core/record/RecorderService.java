@@ -11,7 +11,7 @@ import dev.quoin.core.store.Store;
 import dev.quoin.protocol.record.RecordRequest;
 import java.nio.ByteBuffer;
 
-/** The Recorder service: streams what this member carries out. */
+/** The Recorder service, which streams the requests that this member applies. */
 public final class RecorderService {
     private final Recorder recorder;
     private final LinearizableReads reads;
@@ -50,7 +50,7 @@ public final class RecorderService {
                 call.close(StatusCode.RESOURCE_EXHAUSTED, "too many recordings run on this member already");
                 return;
             }
-            // The batch that was under way when the recording began to listen is over once the barrier is passed.
+            // After the barrier, the batch that was in progress when the recording was activated has been committed.
             reads.barrier(Priority.NORMAL, () -> recording.begin(store.revision()), error -> {
                 recorder.end(recording);
                 Answers.fail(call, error);

@@ -9,12 +9,12 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client that listens. What it has not taken yet waits here, up to a size; a client that is further behind is sent
- * away, because the log moves on without it.
+ * The recording for one client. Unsent requests are buffered up to a limit. If the client falls further behind, its
+ * stream is ended, because the log does not wait for it.
  */
 final class Recording {
     private static final int MOST_BYTES = 32 << 20;
-    /** A response is ended after so many bytes. */
+    /** The size at which a response is sent. */
     private static final int RESPONSE = 64 << 10;
 
     private final Call call;
@@ -30,7 +30,7 @@ final class Recording {
         this.recorder = recorder;
     }
 
-    /** By the apply thread. */
+    /** Buffers an applied request. Apply thread only. */
     synchronized void add(AppliedRequest applied) {
         if (lostAt > 0) {
             return;
@@ -44,13 +44,13 @@ final class Recording {
         schedule();
     }
 
-    /** By the apply thread: what came before this place of the log is missing. */
+    /** Records that requests before this log index are missing. Apply thread only. */
     synchronized void lose(long index) {
         lostAt = lostAt > 0 ? lostAt : index;
         schedule();
     }
 
-    /** Everything after this revision is told; some of what was before it may be, too. */
+    /** Starts the stream. It contains every request after this revision, and possibly some earlier ones. */
     void begin(long revision) {
         call.loop().execute(() -> {
             send(RecordResponse.newBuilder().setBeginRevision(revision).build());
@@ -61,7 +61,7 @@ final class Recording {
         });
     }
 
-    /** Many requests that come while the client's loop is busy cost it one task. */
+    /** Schedules a drain. Requests that arrive while the client's event loop is busy share one task. */
     private void schedule() {
         if (begun && !scheduled) {
             scheduled = true;
@@ -69,7 +69,7 @@ final class Recording {
         }
     }
 
-    /** On the client's loop: sends while the client takes it. */
+    /** Sends buffered requests while the stream is writable. Runs on the client's event loop. */
     void drain() {
         synchronized (this) {
             scheduled = false;

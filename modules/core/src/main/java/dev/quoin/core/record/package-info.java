@@ -1,4 +1,4 @@
-/** Recordings of a running member: what it carries out, told to a client that does the same elsewhere. */
+/** Streams the requests that a running member applies to a client, which can replay them elsewhere. */
 @NullMarked
 package dev.quoin.core.record;
 

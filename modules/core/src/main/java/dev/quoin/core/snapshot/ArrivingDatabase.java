@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** The state of an etcd: its database file, which can only be read once it is whole. */
+/** Receives a snapshot from etcd: a database file, which can be read only once it is complete. */
 final class ArrivingDatabase implements ArrivingState {
-    /** Of a database, whose first page has the number 0. A state of a Quoin begins with a letter. */
+    /** The first byte of an etcd database, whose first page has ID 0. A Quoin snapshot starts with a letter. */
     static final byte FIRST_BYTE = 0;
 
     private final SnapshotMeta meta;

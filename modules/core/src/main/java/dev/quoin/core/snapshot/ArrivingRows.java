@@ -5,7 +5,7 @@ import dev.quoin.api.storage.StorageBackend;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The state of a Quoin: its rows go to the fresh backend as they come. */
+/** Receives a snapshot from a Quoin member, and writes its rows to the new backend as they arrive. */
 final class ArrivingRows implements ArrivingState {
     private final SnapshotMeta meta;
     private final FreshRows fresh;

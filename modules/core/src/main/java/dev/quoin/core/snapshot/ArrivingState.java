@@ -3,14 +3,14 @@ package dev.quoin.core.snapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** A state that comes in, in one of the forms that there are. For one thread. */
+/** Receives a snapshot in one of the supported formats. Used by one thread. */
 interface ArrivingState {
-    /** Takes the next bytes. */
+    /** Consumes the next bytes. */
     void take(ByteBuffer part) throws IOException;
 
-    /** All has come: fills the fresh backend with what it is not filled with yet, durably. */
+    /** Called after the last byte. Writes the remaining data to the new backend and syncs it. */
     void end() throws IOException;
 
-    /** It is given up. */
+    /** Abandons the snapshot. */
     void abort();
 }

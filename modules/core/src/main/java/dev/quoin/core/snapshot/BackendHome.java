@@ -4,46 +4,37 @@ import dev.quoin.api.storage.StorageBackend;
 import java.nio.file.Path;
 
 /**
- * Where a node's storage backend lives, with room for another beside it that may take its place. Implemented by who
- * owns the data directory.
+ * The location of a node's storage backend, with space to stage a replacement. Implemented by the owner of the data
+ * directory.
  */
 public interface BackendHome {
-    /** Opens the present backend; called once. */
+    /** Opens the current backend. Called once. */
     StorageBackend open();
 
-    /** Opens an empty backend beside the present one; what an earlier attempt left there is removed. */
+    /** Opens an empty backend next to the current one, and removes the leftovers of an earlier attempt. */
     Staged stage();
 
-    /**
-     * Removes the files of a backend that another has replaced, and that is closed. A home without files has nothing to
-     * do.
-     */
+    /** Removes the files of a replaced and closed backend. Does nothing if there are no files. */
     default void forget(StorageBackend replaced) {}
 
-    /**
-     * Something found no room on a full volume: the home gives up a part of what it has put by for that. Any thread.
-     */
+    /** Releases part of the reserved disk space after a write failed on a full volume. Thread-safe. */
     default void giveRoom() {}
 
-    /** The volume can be written to: the home puts some room by, if there is enough and it has not. Any thread. */
+    /** Reserves disk space after a successful write, if none is reserved and enough is free. Thread-safe. */
     default void keepRoom() {}
 
     /** An empty backend that is being filled. */
     interface Staged {
-        /** The backend. */
         StorageBackend backend();
 
-        /**
-         * A file that may be written while the backend is being filled. What is left of it is removed with the next
-         * start.
-         */
+        /** Returns a scratch file for use while the backend is filled. Leftovers are removed at the next start. */
         default Path scratch() {
             return Path.of("snapshot.scratch");
         }
 
         /**
-         * Makes it the one that {@link BackendHome#open} finds from now on, durably and at once. Both stay open; the
-         * old one's files are removed by {@link BackendHome#forget}, or at the next start.
+         * Atomically and durably makes this the backend that {@link BackendHome#open} finds. Both backends stay open.
+         * The old one's files are removed by {@link BackendHome#forget}, or at the next start.
          */
         void promote();
 

@@ -6,7 +6,7 @@ import dev.quoin.api.storage.WriteTxn;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows on their way into an empty backend, a few megabytes to a transaction; the last one carries the applied index.
+ * Writes rows to an empty backend, in transactions of a few megabytes. The last transaction carries the applied index.
  * Used by one thread.
  */
 final class FreshRows {
@@ -30,7 +30,7 @@ final class FreshRows {
         batchBytes += key.length + value.length;
         if (batchBytes > BATCH_BYTES) {
             endBatch(0);
-            // On a full volume a commit waits for space without end, whereas a sync fails.
+            // On a full volume a commit blocks indefinitely, whereas a sync fails.
             if (fresh.room() < 2L * BATCH_BYTES) {
                 fresh.sync();
             }
@@ -52,7 +52,7 @@ final class FreshRows {
         batchBytes = 0;
     }
 
-    /** Forgets what is not committed. */
+    /** Discards the uncommitted rows. */
     void abort() {
         if (txn != null) {
             txn.close();

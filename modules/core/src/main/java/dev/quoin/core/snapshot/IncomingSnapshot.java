@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot coming in: it fills a fresh backend beside the present one, and only when all of it has come and its
- * checksum is right does the fresh one take the place of the other. A crash before leaves the old state. Its first byte
- * tells whether a Quoin or an etcd has sent it. Used by one thread at a time.
+ * Installs an incoming snapshot. It fills a new backend next to the current one, and swaps them only after the snapshot
+ * is complete and its checksum is verified. An earlier crash leaves the old state. The first byte shows whether Quoin
+ * or etcd sent it. Used by one thread at a time.
  */
 public final class IncomingSnapshot implements SnapshotSink {
     private final SnapshotMeta meta;
@@ -24,10 +24,10 @@ public final class IncomingSnapshot implements SnapshotSink {
     private boolean ended;
 
     /**
-     * Begins.
+     * Stages an empty backend.
      *
-     * @param install runs the swap of the backends that it is given, while no one else writes
-     * @param over is told when the snapshot is, one way or the other
+     * @param install runs the given swap of the backends while no other thread writes
+     * @param over runs when the snapshot is installed or aborted
      */
     public IncomingSnapshot(SnapshotMeta meta, ReplaceableBackend present, Consumer<Runnable> install, Runnable over) {
         this.over = over;

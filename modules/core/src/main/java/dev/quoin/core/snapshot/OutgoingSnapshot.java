@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot going out: walks a view row by row, so that it needs memory for one row only. Used by one thread. */
+/** Streams a snapshot from a view row by row, so that it needs memory for only one row. Used by one thread. */
 public final class OutgoingSnapshot implements SnapshotSource {
     private final SnapshotMeta meta;
     private final ReadView view;
@@ -25,12 +25,12 @@ public final class OutgoingSnapshot implements SnapshotSource {
     private boolean ended;
     private boolean open = true;
 
-    /** Over a view of the store, which it closes in the end. */
+    /** Creates a snapshot of a store view, and takes ownership of the view. */
     public OutgoingSnapshot(SnapshotMeta meta, StoreView store) {
         this(meta, store.backend(), store);
     }
 
-    /** Over the rows of a backend, for another backend. */
+    /** Creates a snapshot of a backend's rows, for copying to another backend. */
     OutgoingSnapshot(SnapshotMeta meta, ReadView view) {
         this(meta, view, null);
     }

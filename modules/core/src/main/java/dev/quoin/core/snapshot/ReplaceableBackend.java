@@ -13,8 +13,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The node's backend, which a snapshot from another member may replace while reads go on. Reads that began before keep
- * the old one, which is closed a while later; one that is still under way then fails.
+ * The node's backend, which a snapshot from another member may replace while reads continue. Reads that started earlier
+ * keep the old backend, which is closed after a grace period. A read that is still running then fails.
  */
 public final class ReplaceableBackend implements StorageBackend {
     private static final int INBOX = 16;
@@ -26,7 +26,7 @@ public final class ReplaceableBackend implements StorageBackend {
     private final Deque<StorageBackend> retired = new ArrayDeque<>();
     private volatile StorageBackend current;
 
-    /** Opens the present backend. */
+    /** Opens the current backend. */
     public ReplaceableBackend(Host host, BackendHome home) {
         this.home = home;
         this.disk = host.disk();
@@ -34,17 +34,16 @@ public final class ReplaceableBackend implements StorageBackend {
         this.retirement = host.startAgent("backend-retirement", INBOX, () -> {});
     }
 
-    /** Where it lives. */
     public BackendHome home() {
         return home;
     }
 
-    /** For what a snapshot needs beside its backend. */
+    /** Returns the disk for a snapshot's scratch file. */
     Disk disk() {
         return disk;
     }
 
-    /** Puts a filled backend in the place of the present one, durably. No transaction may be open. */
+    /** Durably replaces the current backend with a filled one. No transaction may be open. */
     public void replace(BackendHome.Staged staged) {
         staged.promote();
         synchronized (retired) {
@@ -85,7 +84,7 @@ public final class ReplaceableBackend implements StorageBackend {
         return current.durableIndex();
     }
 
-    /** A store that finds no room gets some of what was put by, for the next attempt. */
+    /** Syncs the backend. If the volume is full, releases some reserved space for the next attempt. */
     @Override
     public long sync() {
         try {

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Takes a snapshot's bytes as they come, in pieces of any size, and hands on whole rows. Keeps at most one row. What
- * does not fit the format is an error that says where.
+ * Parses a snapshot from chunks of any size, and emits complete rows. Buffers at most one row. Errors for corrupt or
+ * truncated data include the byte offset.
  */
 final class RowReader {
     /** Receives rows. */
@@ -64,7 +64,7 @@ final class RowReader {
         }
     }
 
-    /** How many rows have come. */
+    /** Returns the number of rows received. */
     long count() {
         return count;
     }

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that is written once, from front to end, and then read at any place, by the same process. Where the disk wants
- * it, each piece is encrypted, by a key that is kept in memory only. Gone once it is closed. For one thread.
+ * A temporary file that one process writes sequentially and then reads at random offsets. If disk encryption is on,
+ * each chunk is encrypted with a key that exists only in memory. Closing deletes the file. Used by one thread.
  */
 final class ScratchFile implements DiskFile {
     private static final int PIECE = 64 << 10;
@@ -56,7 +56,7 @@ final class ScratchFile implements DiskFile {
         }
     }
 
-    /** All has been written; from now on it can be read. */
+    /** Finishes writing, after which the file can be read. */
     void end() throws IOException {
         if (filling.position() > 0) {
             endPiece();
@@ -129,7 +129,7 @@ final class ScratchFile implements DiskFile {
 
     @Override
     public void sync() {
-        // Nobody looks for it after a crash.
+        // The file is never read after a crash.
     }
 
     @Override

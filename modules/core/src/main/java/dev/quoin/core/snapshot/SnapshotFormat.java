@@ -1,8 +1,8 @@
 package dev.quoin.core.snapshot;
 
 /**
- * The stream's format, which {@code docs/formats.md} describes: a header, rows table by table, an end with a checksum.
- * Numbers are big-endian.
+ * The snapshot stream format, as described in {@code docs/formats.md}: a header, the rows of each table, and a trailer
+ * with a checksum. Numbers are big-endian.
  */
 final class SnapshotFormat {
     /** The first four bytes: {@code QNSS}. */
@@ -10,15 +10,15 @@ final class SnapshotFormat {
 
     static final int VERSION = 1;
     static final int HEADER_SIZE = 2 * Integer.BYTES;
-    /** Before each row: a byte with the table's ordinal plus one, four bytes of key size, four bytes of value size. */
-    static final int ROW_HEAD_SIZE = 1 + 2 * Integer.BYTES;
     /**
-     * In the place of a table: no more rows; eight bytes of row count and four of CRC-32C over all before it follow.
+     * Each row starts with the table's ordinal plus one (1 byte), the key size (4 bytes) and the value size (4 bytes).
      */
+    static final int ROW_HEAD_SIZE = 1 + 2 * Integer.BYTES;
+    /** The table byte that marks the trailer. The row count (8 bytes) and a CRC-32C of all earlier bytes follow. */
     static final byte END = 0;
 
     static final int END_SIZE = 1 + Long.BYTES + Integer.BYTES;
-    /** A row larger than this cannot be genuine. */
+    /** A row larger than this indicates corruption. */
     static final int MAX_ROW = 1 << 30;
 
     private SnapshotFormat() {}

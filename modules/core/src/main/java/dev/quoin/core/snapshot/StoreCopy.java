@@ -6,20 +6,18 @@ import dev.quoin.api.storage.StorageBackend;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/**
- * Copies all that one backend holds into another one of whatever kind: a snapshot that is received where it is sent.
- */
+/** Copies a backend into another of any type, by streaming a snapshot within the process. */
 public final class StoreCopy {
     private static final int PART_BYTES = 1 << 20;
 
     private StoreCopy() {}
 
     /**
-     * Copies a backend; what arrived is compared with what was sent by its number of rows and its checksum.
+     * Copies a backend, and verifies the row count and checksum of the stream.
      *
      * @param to an empty backend
      * @return the number of rows
-     * @throws IOException when something else arrived than was sent
+     * @throws IOException if the verification fails
      */
     public static long copy(StorageBackend from, StorageBackend to) throws IOException {
         long index = from.appliedIndex();

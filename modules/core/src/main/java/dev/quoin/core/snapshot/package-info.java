@@ -1,4 +1,4 @@
-/** The whole state as a stream of bytes that does not depend on the storage backend, between members of a cluster. */
+/** Snapshots: the whole state as a backend-independent byte stream between the members of a cluster. */
 @NullMarked
 package dev.quoin.core.snapshot;
 

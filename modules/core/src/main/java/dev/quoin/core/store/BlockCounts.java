@@ -9,13 +9,14 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps count of the head's keys, block by block, so that the number of keys in a range is a sum over blocks and not a
- * scan over keys. A block is a run of neighbouring keys: its row holds its first key and how many there are. Blocks
- * that grow too large are split, empty ones vanish. Only creating and deleting keys touches them, and neighbours in a
- * batch share one write. Used by the apply thread within a batch.
+ * Counts the keys of the head table in blocks, so that counting a range sums blocks instead of scanning keys.
+ *
+ * <p>A block is a run of adjacent keys, and its row holds its first key and its key count. Oversized blocks are split
+ * and empty ones are removed. Only key creation and deletion update a block, and adjacent keys in a batch share one
+ * write. Used by the apply thread within a batch.
  */
 final class BlockCounts {
-    /** Where a block is split. */
+    /** A block with more keys than this is split. */
     static final int MAX_KEYS = 2048;
 
     private final WriteTxn txn;
@@ -31,17 +32,14 @@ final class BlockCounts {
         this.known = known;
     }
 
-    /**
-     * The row of a block that begins with a key. Rows need a byte in front because the first block begins with the
-     * empty key.
-     */
+    /** Returns the row key of a block. It has a one-byte prefix because the first block starts at the empty key. */
     static byte[] row(byte[] firstKey) {
         byte[] row = new byte[firstKey.length + 1];
         System.arraycopy(firstKey, 0, row, 1, firstKey.length);
         return row;
     }
 
-    /** The first key of a row's block. */
+    /** Returns the first key of a row's block. */
     static byte[] firstKey(ByteBuffer row) {
         byte[] key = new byte[row.remaining() - 1];
         row.get(row.position() + 1, key);
@@ -86,7 +84,7 @@ final class BlockCounts {
         }
     }
 
-    /** A key is new; the head has it already. */
+    /** Counts a new key, which must already be in the head table. */
     void created(byte[] key) {
         Block its = moveTo(key);
         its.count++;
@@ -96,7 +94,7 @@ final class BlockCounts {
         }
     }
 
-    /** A key is gone; the head has it no more. */
+    /** Counts the deletion of a key, which must already be removed from the head table. */
     void deleted(byte[] key) {
         moveTo(key).count--;
         dirty = true;
@@ -153,7 +151,7 @@ final class BlockCounts {
         forget();
     }
 
-    /** Writes the block at hand; before the batch is committed. */
+    /** Writes the current block. Must be called before the batch is committed. */
     void flush() {
         Block current = block;
         if (!dirty || current == null) {
@@ -173,14 +171,14 @@ final class BlockCounts {
         txn.put(Tables.COUNT, row(one.start), Keys.ofLong(one.count));
     }
 
-    /** Blocks begin elsewhere now, and an open cursor need not show it. */
+    /** Drops the current block and the cursor after block boundaries change, because the cursor may be stale. */
     private void forget() {
         block = null;
         dirty = false;
         close();
     }
 
-    /** Lets go of the cursor. */
+    /** Closes the cursor. */
     void close() {
         if (rows != null) {
             rows.close();

@@ -6,9 +6,11 @@ import dev.quoin.api.storage.WriteTxn;
 import java.nio.ByteBuffer;
 
 /**
- * Removes what a compaction gave up, in small steps between which others write. It walks only the log's rows since the
- * last compaction: each row there names the version that it superseded, and a deletion before the compacted revision
- * leaves nothing. Steps are idempotent, so a crash costs at most a walk from the last finished compaction.
+ * Removes compacted versions in small steps, so that other writes can run in between.
+ *
+ * <p>It scans only the revision log rows since the last compaction. Each row names the version that it superseded, and
+ * a deletion before the compacted revision is removed entirely. Steps are idempotent, so a crash costs at most a rescan
+ * from the last finished compaction.
  */
 public final class Compaction {
     private final Store store;
@@ -22,10 +24,10 @@ public final class Compaction {
 
     private byte[] position = Keys.EMPTY;
     private long upTo;
-    /** A walk that was cut off by the end of the process: some of what it comes to is gone already. */
+    /** True if a process exit interrupted this scan, so that some versions may already be removed. */
     private boolean isAgain;
 
-    /** Removes in steps of some rows of the log. */
+    /** Creates a compactor that processes {@code rowsAStep} revision log rows per step. */
     public Compaction(Store store, int rowsAStep, Clock clock) {
         this.store = store;
         this.rowsAStep = rowsAStep;
@@ -39,12 +41,12 @@ public final class Compaction {
         isAgain = isPending();
     }
 
-    /** Whether something is left to do. */
+    /** Returns true if compacted versions remain to be removed. */
     public boolean isPending() {
         return store.compacted() > store.compactedDone();
     }
 
-    /** Does a step if one is left; true when no more is. */
+    /** Runs one step if work is pending, and returns true if none remains. */
     public boolean step() {
         if (!isPending()) {
             return true;
@@ -54,7 +56,7 @@ public final class Compaction {
         return done && !isPending();
     }
 
-    /** How long the last step kept others from writing, in nanoseconds. */
+    /** Returns how long the last step blocked other writers, in nanoseconds. */
     public long stepNanos() {
         return stepNanos;
     }
@@ -63,7 +65,7 @@ public final class Compaction {
     final class Step {
         private long removedBytes;
 
-        /** By how much the store became smaller. */
+        /** Returns the number of bytes by which the store shrank. */
         long removedBytes() {
             return removedBytes;
         }
@@ -72,7 +74,7 @@ public final class Compaction {
             return upTo;
         }
 
-        /** True when all rows up to the compacted revision have been seen. */
+        /** Runs the step, and returns true if all rows up to the compacted revision have been processed. */
         boolean run(WriteTxn txn) {
             stepBegan = clock.nanoTime();
             // The store can be replaced until the step holds the writer's lock, so its state is read only now.
@@ -94,7 +96,7 @@ public final class Compaction {
                     on = rows.next();
                 }
                 if (!on) {
-                    // The next compaction begins with the revision where this one ended: a deletion there was kept.
+                    // The next compaction starts at this one's last revision, because deletions there were kept.
                     position = LogRow.lowerBound(upTo);
                     isAgain = false;
                 }
@@ -114,7 +116,7 @@ public final class Compaction {
             }
         }
 
-        /** @param recordBytes of the version, -1 where the log does not say it */
+        /** Removes a version. {@code recordBytes} is its length, or -1 if the log row does not record it. */
         private void remove(WriteTxn txn, byte[] key, long revision, int recordBytes) {
             byte[] history = HistoryKey.of(key, revision);
             if (recordBytes >= 0 && !isAgain) {

@@ -4,7 +4,7 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ValueTaker;
 import java.nio.ByteBuffer;
 
-/** The present: one sequential scan of the head table. */
+/** Scans the current revision with one sequential pass over the head table. */
 final class HeadScan implements KeyScan {
     private final Cursor cursor;
     private boolean begun;

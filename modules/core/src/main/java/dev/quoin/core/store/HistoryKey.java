@@ -4,9 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Keys of the history table: user key, then revision descending, so that one seek finds the version in force at a
- * revision. A zero byte in the user key becomes 00 FF and the key ends with 00 00, which keeps the order of user keys
- * whatever bytes they hold; the revision follows as the complement of eight big-endian bytes.
+ * Encodes the keys of the history table: the user key, then the revision in descending order, so that one seek finds
+ * the version visible at a revision.
+ *
+ * <p>A zero byte in the user key is escaped as 00 FF and the key ends with 00 00, which preserves the order of
+ * arbitrary user keys. The revision follows as the complement of 8 big-endian bytes.
  */
 public final class HistoryKey {
     private static final int TERMINATOR = 2;
@@ -14,27 +16,24 @@ public final class HistoryKey {
 
     private HistoryKey() {}
 
-    /**
-     * The row of a key's version of a revision; with {@code revision} too high, the place to seek for the version in
-     * force.
-     */
+    /** Returns the row key of a version. It is also the seek target for the version visible at {@code revision}. */
     public static byte[] of(byte[] userKey, long revision) {
         byte[] key = escaped(userKey, SUFFIX);
         ByteBuffer.wrap(key).putLong(key.length - Long.BYTES, ~revision);
         return key;
     }
 
-    /** Smaller than all rows of a key, greater than all rows of smaller keys. */
+    /** Returns a bound that sorts before all rows of a key and after all rows of smaller keys. */
     public static byte[] lowerBound(byte[] userKey) {
         return escaped(userKey, TERMINATOR);
     }
 
-    /** The revision of a row. */
+    /** Returns the revision of a row. */
     public static long revision(ByteBuffer row) {
         return ~row.getLong(row.limit() - Long.BYTES);
     }
 
-    /** The user key of a row. */
+    /** Returns the user key of a row. */
     public static byte[] userKey(ByteBuffer row) {
         int end = row.limit() - SUFFIX;
         byte[] key = new byte[end - row.position()];
@@ -47,7 +46,7 @@ public final class HistoryKey {
         return size == key.length ? key : Arrays.copyOf(key, size);
     }
 
-    /** The length of the user key of a row. */
+    /** Returns the length of the user key of a row. */
     static int userKeyBytes(ByteBuffer row) {
         int end = row.limit() - SUFFIX;
         int bytes = end - row.position();
@@ -60,7 +59,7 @@ public final class HistoryKey {
         return bytes;
     }
 
-    /** Whether a row belongs to the key of a {@link #lowerBound}. */
+    /** Returns true if a row belongs to the key of a {@link #lowerBound}. */
     public static boolean belongsTo(ByteBuffer row, byte[] lowerBound) {
         return row.remaining() == lowerBound.length + Long.BYTES
                 && row.slice(row.position(), lowerBound.length).equals(ByteBuffer.wrap(lowerBound));

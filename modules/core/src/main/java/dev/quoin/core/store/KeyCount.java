@@ -7,14 +7,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers how many keys a range has without visiting them all: whole blocks by their counts, the blocks at the edges by
- * a scan. At a past revision the present number is taken and what has happened since is taken back, as long as that is
- * less work than a scan.
+ * Counts the keys in a range without visiting them all. It sums the counts of whole blocks and scans only the blocks at
+ * the edges. For a past revision it starts from the current count and reverses the later changes, unless a scan is
+ * cheaper.
  */
 final class KeyCount {
     private KeyCount() {}
 
-    /** The number of keys in a range at a checked revision of a view. */
+    /** Counts the keys in a range at a validated revision of a view. */
     static long of(StoreView view, KeyRange range, long revision) {
         if (range.isEmpty()) {
             return 0;
@@ -23,7 +23,7 @@ final class KeyCount {
         return view.isHead(revision) ? now : inPast(view, range, revision, now);
     }
 
-    /** Takes back the changes since a revision, or scans the range if there are more changes than keys. */
+    /** Reverses the changes since a revision, or scans the range if there are more changes than keys. */
     private static long inPast(StoreView view, KeyRange range, long revision, long now) {
         long maxRows = now + BlockCounts.MAX_KEYS;
         if (view.revision() - revision < maxRows) {

@@ -9,10 +9,11 @@ import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 
 /**
- * The hash of the keys and their history up to a revision, computed as etcd does, so that the two can be compared: a
- * CRC-32C over the name of etcd's bucket and, in the order of revisions, each revision and the version it made.
- * Versions up to the compacted revision count only if they are still in force at the revision asked for, whether or not
- * the others have been removed already. Reads the whole store; used by one thread.
+ * Computes the hash of the keys and their history up to a revision, with the same result as etcd.
+ *
+ * <p>The hash is a CRC-32C over etcd's bucket name and then, in revision order, each revision and its version. A
+ * version at or below the compacted revision counts only if it is still visible at the requested revision, whether or
+ * not the others have been removed yet. Reads the whole store. Used by one thread.
  */
 public final class KeyHash {
     private static final byte[] BUCKET = "key".getBytes(US_ASCII);
@@ -45,37 +46,37 @@ public final class KeyHash {
     }
 
     /**
-     * The result.
+     * A computed hash.
      *
      * @param hash the hash, an unsigned number
-     * @param revision up to which it goes
-     * @param compacted the compacted revision at that time, -1 when there was none
+     * @param revision the last revision that it covers
+     * @param compacted the compacted revision at that time, or -1 if there was none
      */
     public record Result(int hash, long revision, long compacted) {}
 
     /**
      * Computes a hash.
      *
-     * @param asked the revision, 0 for the present
-     * @throws RequestException when it is compacted or in the future
+     * @param asked the revision, or 0 for the current one
+     * @throws RequestException if the revision is compacted or in the future
      */
     public static Result of(StoreView view, long asked) {
         return of(view, asked, () -> false);
     }
 
     /**
-     * Computes a hash, unless it is told to stop.
+     * Computes a hash, and can be canceled.
      *
-     * @param asked the revision, 0 for the present
-     * @param stop is asked every now and then
-     * @throws Interrupted when it was
+     * @param asked the revision, or 0 for the current one
+     * @param stop polled periodically
+     * @throws Interrupted if {@code stop} returns true
      */
     public static Result of(StoreView view, long asked, BooleanSupplier stop) {
         if (stop.getAsBoolean()) {
             throw new Interrupted();
         }
         if (asked < 0) {
-            // Nothing lies there; etcd says so too.
+            // As in etcd, a negative revision hashes no keys.
             CRC32C nothing = new CRC32C();
             nothing.update(BUCKET);
             return new Result((int) nothing.getValue(), asked, view.compacted());
@@ -160,7 +161,7 @@ public final class KeyHash {
         crc.update(version(change));
     }
 
-    /** The computation was stopped. */
+    /** Thrown if the computation is canceled. */
     public static final class Interrupted extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

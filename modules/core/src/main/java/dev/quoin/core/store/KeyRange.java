@@ -4,16 +4,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that a request means by {@code key} and {@code range_end}: one key where there is no end, all from the key
- * on where the end is a single zero byte, else those from the key up to but without the end (none, when the end is not
- * greater).
+ * The keys that a request selects with {@code key} and {@code range_end}. An empty end selects one key, and a single
+ * zero byte selects all keys from {@code key} on. Any other end is exclusive, so the range is empty unless the end is
+ * greater than the key.
  *
  * @param from the first key
- * @param to the key behind the last, or null for no bound
- * @param single whether only {@code from} itself is meant
+ * @param to the exclusive end, or null if unbounded
+ * @param single whether the range is the single key {@code from}
  */
 public record KeyRange(byte[] from, byte @Nullable [] to, boolean single) {
-    /** As the API writes ranges. */
+    /** Creates a range from the API's {@code key} and {@code range_end}. */
     public static KeyRange of(byte[] key, byte[] rangeEnd) {
         if (rangeEnd.length == 0) {
             return new KeyRange(key, Keys.after(key), true);
@@ -22,12 +22,11 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean single) {
         return new KeyRange(key, open ? null : rangeEnd, false);
     }
 
-    /** Whether no key can be in it. */
+    /** Returns true if the range cannot contain any key. */
     public boolean isEmpty() {
         return to != null && Arrays.compareUnsigned(from, to) >= 0;
     }
 
-    /** Whether a key is in it. */
     public boolean contains(byte[] key) {
         return single
                 ? Arrays.equals(from, key)

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that a change of a key makes, in all tables. A change begins with {@link #change} and ends with {@link #set}
+ * Writes the rows for a change of a key to all tables. A change begins with {@link #change} and ends with {@link #set}
  * or {@link #delete}. Used by one thread.
  */
 final class KeyRows {
@@ -30,8 +30,8 @@ final class KeyRows {
      * Begins a change.
      *
      * @param sub its position within the revision
-     * @param before the latest version of the key, null for none
-     * @return that version, valid until the next change
+     * @param before the latest version of the key, or null if there is none
+     * @return that version decoded, valid until the next change
      */
     @Nullable
     KvRecord change(long revision, int sub, byte[] key, byte @Nullable [] before) {
@@ -42,7 +42,7 @@ final class KeyRows {
         return before == null ? null : previous.read(ByteBuffer.wrap(before));
     }
 
-    /** The key gets a version. */
+    /** Writes a new version of the key. */
     void set(byte[] record, long version, long lease) {
         byte[] head = before;
         long oldLease = 0;
@@ -52,12 +52,12 @@ final class KeyRows {
             txn.put(Tables.HISTORY, HistoryKey.of(key, previous.modRevision()), head);
             row = LogRow.change(sub, false, previous.modRevision(), head.length);
         } else {
-            // Where the version before was compacted away, the key is not new.
+            // A key whose previous version was compacted is not a new key.
             row = version > 1 ? LogRow.change(sub, false, 0) : LogRow.creation(sub);
         }
         txn.put(Tables.HEAD, key, record);
         if (head == null) {
-            // After the put: a split counts the rows of the head, and must see this one.
+            // Must follow the put, because a split counts the head rows and has to see this one.
             counts.created(key);
         }
         txn.put(Tables.LOG, LogRow.key(revision, key), row);
@@ -65,7 +65,7 @@ final class KeyRows {
         addedBytes += StoreSize.of(key.length, record.length);
     }
 
-    /** The key is gone. */
+    /** Deletes the key. */
     void delete() {
         byte[] head = before;
         byte[] row;
@@ -88,8 +88,8 @@ final class KeyRows {
     }
 
     /**
-     * A version that did not outlive its own revision is visible to watchers and hashes only: the deletion's row
-     * carries it, and takes over what it superseded.
+     * Returns the log row for a key that was put and deleted in the same revision. Only watchers and hashes see the
+     * put's version, so the deletion's row carries it and inherits its link to the previous version.
      */
     private byte[] overtaken(byte[] head) {
         addedBytes -= StoreSize.of(key.length, head.length);

@@ -4,17 +4,18 @@ import dev.quoin.api.storage.ValueTaker;
 import java.nio.ByteBuffer;
 
 /**
- * Goes over the keys of a range in ascending order, with each key's version in force at one revision. Used by one
- * thread.
+ * Iterates over the keys of a range in ascending order, with the version of each key that is visible at one revision.
+ * Used by one thread.
  */
 public interface KeyScan extends AutoCloseable {
-    /** To the next key; false at the end. */
+    /** Advances to the next key, and returns false at the end. */
     boolean next();
 
     /**
-     * Hands over the records behind this one, or from the first, until the taker has enough or they end.
+     * Passes the following records to {@code taker} until it returns false or the scan ends. A new scan starts at the
+     * first record.
      *
-     * @return whether the scan stands on a record, which is then the last one taken
+     * @return true if the scan is positioned on a record, which is then the last one passed
      * @see dev.quoin.api.storage.Cursor#nextValues
      */
     default boolean nextRecords(ValueTaker taker) {
@@ -26,7 +27,7 @@ public interface KeyScan extends AutoCloseable {
         return false;
     }
 
-    /** The record here; valid until the next move. */
+    /** Returns the current record, which is valid until the scan moves. */
     ByteBuffer record();
 
     @Override

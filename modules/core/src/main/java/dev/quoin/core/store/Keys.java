@@ -3,14 +3,13 @@ package dev.quoin.core.store;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Byte strings as keys: comparison, copies, bounds. */
+/** Helpers to compare, copy and bound byte-string keys. */
 public final class Keys {
-    /** No bytes. */
     public static final byte[] EMPTY = new byte[0];
 
     private Keys() {}
 
-    /** Compares as unsigned bytes, shorter first. */
+    /** Compares lexicographically as unsigned bytes. */
     public static int compare(ByteBuffer a, byte[] b) {
         int i = a.mismatch(ByteBuffer.wrap(b));
         if (i < 0) {
@@ -21,19 +20,19 @@ public final class Keys {
                 : Integer.compare(a.remaining(), b.length);
     }
 
-    /** A copy of what remains in a buffer, whose position stays. */
+    /** Copies the remaining bytes of a buffer without changing its position. */
     public static byte[] copy(ByteBuffer source) {
         byte[] copy = new byte[source.remaining()];
         source.get(source.position(), copy);
         return copy;
     }
 
-    /** The smallest key greater than a key. */
+    /** Returns the smallest key greater than a key. */
     public static byte[] after(byte[] key) {
         return Arrays.copyOf(key, key.length + 1);
     }
 
-    /** A long as eight bytes that sort like it, for numbers that are never negative. */
+    /** Encodes a long as 8 big-endian bytes, which preserves the order of non-negative numbers. */
     public static byte[] ofLong(long value) {
         return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
     }

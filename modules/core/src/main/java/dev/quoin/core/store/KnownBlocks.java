@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocks of {@link BlockCounts} that were touched lately, over batches: to look for a new key's block in the
- * backend costs more than all else that the store does for a put. Used by the thread that writes.
+ * Caches recently used blocks of {@link BlockCounts} across batches. Looking up a new key's block in the backend costs
+ * more than all the store's other work for a put. Used by the writing thread.
  */
 final class KnownBlocks {
 
@@ -34,12 +34,12 @@ final class KnownBlocks {
         }
     }
 
-    /** @param most how many are known at most */
+    /** Creates a cache of at most {@code most} blocks. */
     KnownBlocks(int most) {
         this.most = most;
     }
 
-    /** The block in which a key lies, if it is known. */
+    /** Returns the block that contains a key, or null if it is not cached. */
     @Nullable
     Block of(byte[] key) {
         Map.Entry<byte[], Block> found = blocks.floorEntry(key);
@@ -55,7 +55,7 @@ final class KnownBlocks {
         }
     }
 
-    /** An empty block is gone: its keys belong to the one before. */
+    /** Removes an empty block, and extends the preceding block over its range. */
     void remove(Block gone) {
         blocks.remove(gone.start);
         Map.Entry<byte[], Block> before = blocks.lowerEntry(gone.start);
@@ -64,7 +64,7 @@ final class KnownBlocks {
         }
     }
 
-    /** Forgets all, after a rollback or when the backend was replaced. */
+    /** Empties the cache after a rollback or a replacement of the backend. */
     void clear() {
         blocks.clear();
     }

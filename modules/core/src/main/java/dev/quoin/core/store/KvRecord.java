@@ -6,9 +6,8 @@ import dev.quoin.core.wire.WireReader;
 import java.nio.ByteBuffer;
 
 /**
- * A stored version of a key: the bytes of an {@code mvccpb.KeyValue}, so that answers are put together from stored
- * bytes. This class writes them and reads their fields in place; one object may be pointed at record after record by
- * its thread.
+ * Encodes stored versions of keys and reads their fields in place. A version is an encoded {@code mvccpb.KeyValue}, so
+ * responses can be assembled from stored bytes. One thread may reuse an instance for many records.
  */
 public final class KvRecord {
     private static final int KEY = 1;
@@ -56,7 +55,7 @@ public final class KvRecord {
         return out;
     }
 
-    /** The KeyValue of a deletion, as events carry it: key and revision only. */
+    /** Encodes the KeyValue of a delete event, which has only the key and revision. */
     public static byte[] encodeTombstone(byte[] key, long modRevision) {
         return encode(key, 0, modRevision, 0, key, 0, 0, 0);
     }
@@ -71,7 +70,7 @@ public final class KvRecord {
         return i + length;
     }
 
-    /** Points at the record between a buffer's position and limit. Valid as long as the buffer's content. */
+    /** Parses the record between a buffer's position and limit. The result is valid while the buffer is unchanged. */
     public KvRecord read(ByteBuffer record) {
         source = record;
         createRevision = modRevision = version = lease = 0;
@@ -104,7 +103,7 @@ public final class KvRecord {
         }
     }
 
-    /** A copy of the key of a record that may be damaged, empty where none can be found. */
+    /** Returns a copy of the key of a possibly corrupt record, or an empty array if it has no readable key. */
     public static byte[] keyOf(ByteBuffer record) {
         WireReader reader = new WireReader().reset(record);
         try {
@@ -117,42 +116,42 @@ public final class KvRecord {
         }
     }
 
-    /** A copy of the key. */
+    /** Returns a copy of the key. */
     public byte[] key() {
         return part(keyFrom, keyTo);
     }
 
-    /** The revision at which the key was created. */
+    /** Returns the revision at which the key was created. */
     public long createRevision() {
         return createRevision;
     }
 
-    /** The revision of this version. */
+    /** Returns the revision of this version. */
     public long modRevision() {
         return modRevision;
     }
 
-    /** How many versions the key has had since it was created. */
+    /** Returns the number of versions since the key was created. */
     public long version() {
         return version;
     }
 
-    /** The lease the key hangs on, or 0. */
+    /** Returns the ID of the attached lease, or 0. */
     public long lease() {
         return lease;
     }
 
-    /** A copy of the value. */
+    /** Returns a copy of the value. */
     public byte[] value() {
         return part(valueFrom, valueTo);
     }
 
-    /** Where the value field begins, tag included; the limit of the buffer when the value is empty. */
+    /** Returns the offset of the value field's tag, or the buffer's limit if the value is empty. */
     public int valueFieldFrom() {
         return valueField;
     }
 
-    /** Where the value ends; the limit of the buffer when the value is empty. */
+    /** Returns the end offset of the value, or the buffer's limit if the value is empty. */
     public int valueFieldTo() {
         return valueTo;
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Which keys hang on which lease: rows of eight bytes of lease id and the user key. */
+/** The index from leases to their attached keys. A row key is the 8-byte lease ID followed by the user key. */
 public final class LeaseKeys {
     private LeaseKeys() {}
 

@@ -5,19 +5,21 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the revision log: revision (eight bytes) and user key → a byte of flags, the position within the revision
- * (four bytes), and the revision of the version before (eight bytes; not where the key is new) with its length (four
- * bytes; not in rows of early versions). The version itself lies in the head or in the history. A transaction may set a
- * key and then delete it: the one row then also carries what was set, which only watchers and hashes ever see.
+ * A row of the revision log.
+ *
+ * <p>The row key is the revision (8 bytes) and the user key. The value holds flags (1 byte), the position within the
+ * revision (4 bytes), the revision of the previous version (8 bytes, absent for a new key) and that version's length (4
+ * bytes, absent in rows from early releases). The version itself is in the head or history table. If a transaction puts
+ * a key and then deletes it, the single row also carries the put's version, which only watchers and hashes see.
  *
  * @param revision the revision
  * @param key the user key
- * @param sub the position among the changes of the revision, from 0
+ * @param sub the zero-based position among the changes of the revision
  * @param deletion whether the key was deleted
  * @param creation whether the key did not exist before
- * @param previous the revision of the version before, which this one supersedes; 0 for none
- * @param previousBytes the length of its record, -1 where that is not known
- * @param overtaken the version that was set earlier in the same revision, or null
+ * @param previous the revision of the superseded version, or 0 if there is none
+ * @param previousBytes the length of that version's record, or -1 if unknown
+ * @param overtaken the version that was put earlier in the same revision, or null
  */
 public record LogRow(
         long revision,
@@ -32,19 +34,19 @@ public record LogRow(
     private static final int CREATION = 2;
     private static final int OVERTAKEN = 4;
     private static final int OVERTAKEN_CREATION = 8;
-    /** The length of the version before follows its revision. */
+    /** Set if the length of the previous version follows its revision. */
     private static final int SIZED = 16;
 
     /**
-     * A version that was overtaken within its own revision.
+     * A version that was deleted within its own revision.
      *
-     * @param sub its position
+     * @param sub its position within the revision
      * @param creation whether the key did not exist before it
      * @param record the version
      */
     public record Overtaken(int sub, boolean creation, byte[] record) {}
 
-    /** The row's key. */
+    /** Encodes a row key. */
     public static byte[] key(long revision, byte[] userKey) {
         byte[] key = new byte[Long.BYTES + userKey.length];
         ByteBuffer.wrap(key).putLong(revision);
@@ -52,24 +54,24 @@ public record LogRow(
         return key;
     }
 
-    /** Smaller than all rows of a revision, greater than all rows of those before. */
+    /** Returns a bound that sorts before all rows of a revision and after all rows of earlier ones. */
     public static byte[] lowerBound(long revision) {
         return Keys.ofLong(revision);
     }
 
-    /** The revision in a row's key. */
+    /** Returns the revision in a row's key. */
     public static long revision(ByteBuffer rowKey) {
         return rowKey.getLong(rowKey.position());
     }
 
-    /** The value of the row of a key that did not exist. */
+    /** Encodes the row value for a new key. */
     public static byte[] creation(int sub) {
         byte[] value = new byte[1 + Integer.BYTES];
         ByteBuffer.wrap(value).put((byte) CREATION).putInt(sub);
         return value;
     }
 
-    /** The value of the row of a key that had a version before. */
+    /** Encodes the row value for a key that has a previous version. */
     public static byte[] change(int sub, boolean deletion, long previous, int previousBytes) {
         byte[] value = new byte[2 * Integer.BYTES + 1 + Long.BYTES];
         ByteBuffer.wrap(value)
@@ -80,14 +82,14 @@ public record LogRow(
         return value;
     }
 
-    /** The same without the length of the version before, where that is not known, or the version is gone. */
+    /** Encodes a row value without the previous version's length, if that is unknown or the version is gone. */
     static byte[] change(int sub, boolean deletion, long previous) {
         byte[] value = new byte[1 + Integer.BYTES + Long.BYTES];
         ByteBuffer.wrap(value).put((byte) (deletion ? DELETION : 0)).putInt(sub).putLong(previous);
         return value;
     }
 
-    /** The row's value. */
+    /** Encodes the row value. */
     public byte[] value() {
         if (overtaken == null && previousBytes >= 0) {
             return change(sub, deletion, previous, previousBytes);
@@ -105,7 +107,7 @@ public record LogRow(
                 .array();
     }
 
-    /** Whether a row's value carries a version that was overtaken. */
+    /** Returns true if a row value carries an {@link Overtaken} version. */
     public static boolean isOvertaken(ByteBuffer rowValue) {
         return (rowValue.get(rowValue.position()) & OVERTAKEN) != 0;
     }

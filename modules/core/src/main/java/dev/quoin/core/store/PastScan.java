@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A past revision: the head table, where its version is old enough, merged with the history. Both tables are in the
- * order of user keys, so each is walked once; the history is sought only for keys that have one.
+ * Scans a past revision by merging the history table with the head versions that are old enough. Both tables are sorted
+ * by user key, so each is traversed once. The scan seeks in the history only for keys that have history rows.
  */
 final class PastScan implements KeyScan {
     private final long revision;
@@ -19,7 +19,7 @@ final class PastScan implements KeyScan {
     private byte @Nullable [] historyKey;
     private ByteBuffer record = ByteBuffer.allocate(0);
     private boolean begun;
-    /** The record found is the head's own, so its cursor must not move before the record was used. */
+    /** True if the current record points into the head cursor, which must not move until the record is consumed. */
     private boolean headHeld;
 
     PastScan(StoreView.Cursors cursors, KeyRange range, long revision) {
@@ -56,7 +56,7 @@ final class PastScan implements KeyScan {
         return head != null && (history == null || Arrays.compareUnsigned(head, history) <= 0);
     }
 
-    /** The head's key is the smallest, and may have a history too. */
+    /** Handles the case that the head cursor has the smallest key. That key may also have history rows. */
     private boolean tryHead() {
         byte[] key = Objects.requireNonNull(headKey);
         boolean old = headRecord.read(head.value()).modRevision() <= revision;
@@ -72,7 +72,7 @@ final class PastScan implements KeyScan {
         return Arrays.equals(key, historyKey) && tryHistory();
     }
 
-    /** The history's key is the smallest, and has no version in the head that is old enough. */
+    /** Handles the case that the history cursor has the smallest key, and no head version of it is old enough. */
     private boolean tryHistory() {
         byte[] key = historyKey;
         if (key == null) {
@@ -96,7 +96,7 @@ final class PastScan implements KeyScan {
     }
 
     private void skipHistory(byte[] key) {
-        // Behind the last row of the key, the one of revision 0, which does not exist.
+        // Revision 0 never exists and sorts last, so this seeks past all rows of the key.
         historyKey = history.seek(HistoryKey.of(key, 0)) ? HistoryKey.userKey(history.key()) : null;
     }
 

@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills an empty store with versions that were made elsewhere, in the order of revisions, in transactions of some
- * megabytes. The versions keep their revisions and leases; what each one superseded is found in what was filled in
- * before. Used by one thread.
+ * Loads imported versions into an empty store in revision order, in transactions of a few megabytes. Versions keep
+ * their revisions and leases. The version that each one supersedes is looked up in the data loaded so far. Used by one
+ * thread.
  */
 public final class RevisionLoader implements AutoCloseable {
     private static final int BATCH_BYTES = 4 << 20;
@@ -25,7 +25,7 @@ public final class RevisionLoader implements AutoCloseable {
     private int batchBytes;
     private long revision = Store.FIRST_REVISION;
 
-    /** Begins to fill a backend. */
+    /** Starts loading into a backend. */
     public RevisionLoader(StorageBackend backend) {
         this.backend = backend;
         this.txn = backend.begin();
@@ -35,7 +35,7 @@ public final class RevisionLoader implements AutoCloseable {
         StoreMeta.COUNTS_VERIFIED.write(txn, 1);
     }
 
-    /** The transaction under way, for rows of other tables; to be asked for again for each row. */
+    /** Returns the open transaction, for rows of other tables. Call this again for each row, because it may commit. */
     public WriteTxn rows(int bytes) {
         grow(bytes);
         return txn;
@@ -45,7 +45,7 @@ public final class RevisionLoader implements AutoCloseable {
      * Adds a version.
      *
      * @param sub the position of the change within its revision
-     * @throws IllegalArgumentException when the record is none, or is not of this revision
+     * @throws IllegalArgumentException if the record is invalid or belongs to another revision
      */
     public void set(long main, int sub, ByteBuffer record) {
         read(main, record);
@@ -82,7 +82,7 @@ public final class RevisionLoader implements AutoCloseable {
                 + ", expected an earlier one");
     }
 
-    /** Goes on to a revision that has changed no key. */
+    /** Advances to a revision that changed no key. */
     public void pass(long main) {
         revision = main;
     }
@@ -118,19 +118,19 @@ public final class RevisionLoader implements AutoCloseable {
         txn.close();
     }
 
-    /** The revision of the last change, 1 before there was one. */
+    /** Returns the revision of the last change, or 1 if there was none. */
     public long revision() {
         return revision;
     }
 
     /**
-     * Where a store that was filled stands.
+     * The final state of a loaded store.
      *
-     * @param revision the present revision; not less than that of the last change
-     * @param compacted the revision up to which history was given up, null for none
-     * @param compactedDone the revision up to which that was removed, null for none
-     * @param index of the last applied entry
-     * @param term of that entry
+     * @param revision the current revision; not less than that of the last change
+     * @param compacted the compacted revision, or null if there is none
+     * @param compactedDone the revision of the last finished compaction, or null if there is none
+     * @param index the index of the last applied entry
+     * @param term the term of that entry
      */
     public record End(
             long revision,
@@ -139,7 +139,7 @@ public final class RevisionLoader implements AutoCloseable {
             long index,
             long term) {}
 
-    /** Writes where the store stands, and makes all of it durable. */
+    /** Writes the final state, and syncs all loaded data to disk. */
     public void finish(End end) {
         long bytes = size + keys.takeAddedBytes();
         StoreMeta.REVISION.write(txn, end.revision(), bytes, end.compactedDone() == null ? -1 : end.compactedDone());

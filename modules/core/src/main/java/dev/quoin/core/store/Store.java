@@ -13,19 +13,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * The keys and their history on a storage backend. One thread at a time writes: the apply thread, and between its
- * batches the compactor. Any thread reads. Opening normally reads no data: nothing has to be in memory but two numbers.
+ * The MVCC store: keys and their history on a storage backend.
+ *
+ * <p>One thread writes at a time: the apply thread, or the compactor between its batches. Any thread may read. Opening
+ * normally scans no data, because the store keeps no index in memory.
  */
 public final class Store {
-    /** The version of the tables' format that this code writes. */
+    /** The table format version that this code writes. */
     public static final long FORMAT = 2;
 
     /**
-     * The same tables, in a state that is carried on by later rules than those of the first released version. That
-     * version refuses the number, and so does not go on by its own rules.
+     * The same table format, for a state that follows newer state machine rules than the first release. That release
+     * rejects this number, so it cannot apply entries under its own rules.
      */
     public static final long FORMAT_WITH_RULES = 3;
-    /** A store without changes is at this revision. */
+    /** The revision of a store without changes. */
     public static final long FIRST_REVISION = 1;
 
     private final StorageBackend backend;
@@ -35,8 +37,8 @@ public final class Store {
     private final StoreSize size = new StoreSize();
 
     /**
-     * Odd while a commit is on its way: a reader that saw the same even number before and after knows what its view
-     * holds.
+     * A sequence lock that is odd during a commit. If a reader sees the same even value before and after opening a
+     * view, the cached revisions match that view.
      */
     private final AtomicLong commits = new AtomicLong();
 
@@ -60,15 +62,15 @@ public final class Store {
     }
 
     /**
-     * Opens the store that a backend holds, or begins one.
+     * Opens the store in a backend, or initializes a new one.
      *
-     * @throws StorageException when the tables have a format that this code does not know
+     * @throws StorageException if the tables have an unknown format
      */
     public static Store open(StorageBackend backend) {
         return open(backend, Tuning.USUAL);
     }
 
-    /** Opens it with the tuning of a member. */
+    /** Opens the store with a member's tuning. */
     public static Store open(StorageBackend backend, Tuning tuning) {
         UnfinishedRevision.rollBack(backend, tuning);
         Store store = new Store(backend, tuning);
@@ -130,7 +132,7 @@ public final class Store {
         progress.setOpaque(progress.getPlain() + 1);
     }
 
-    /** From now on only versions that know of later rules open the data. */
+    /** Marks the data so that only releases that know the newer state machine rules can open it. */
     public static void keepFromEarlierVersions(WriteTxn txn) {
         StoreMeta.FORMAT.write(txn, FORMAT_WITH_RULES);
     }
@@ -151,29 +153,28 @@ public final class Store {
         size.load(view, compactedDone, revision == FIRST_REVISION);
     }
 
-    /** The backend below. */
     public StorageBackend backend() {
         return backend;
     }
 
-    /** The revision of the last committed change. */
+    /** Returns the revision of the last committed change. */
     public long revision() {
         return revision;
     }
 
-    /** The revision up to which history was given up, -1 when none was. */
+    /** Returns the compacted revision, or -1 if there is none. */
     public long compacted() {
         return compacted;
     }
 
-    /** The revision up to which what was given up has been removed, -1 when none was. */
+    /** Returns the revision of the last finished compaction, or -1 if there is none. */
     public long compactedDone() {
         return compactedDone;
     }
 
     /**
-     * How many bytes all versions of all keys take: exactly, and the same on all members and backends. As long as that
-     * is not known, what the backend says of its files.
+     * Returns the size of all versions of all keys in bytes, which is exact and equal on all members and backends.
+     * Until that size is known, returns the backend's figure for its files.
      */
     public long inUseBytes() {
         long known = size.bytes();
@@ -181,9 +182,9 @@ public final class Store {
     }
 
     /**
-     * Finds the size out, by a scan, if the store does not have it; writes go on meanwhile.
+     * Computes the size with a scan if it is unknown. Writes continue during the scan.
      *
-     * @param isWanted is asked again and again; with false, the scan ends without a result
+     * @param isWanted polled during the scan; false cancels it without a result
      */
     public void findSize(BooleanSupplier isWanted) {
         if (size.bytes() >= 0) {
@@ -212,12 +213,12 @@ public final class Store {
         }
     }
 
-    /** Changes with every commit; equal numbers mean equal views. Odd while a commit is on its way. */
+    /** Returns a counter that changes with every commit and is odd during one. Equal even values mean equal views. */
     public long commits() {
         return commits.get();
     }
 
-    /** Opens a view of what is committed. */
+    /** Opens a view of the committed state. */
     public StoreView openView() {
         long before = commits.get();
         long last = revision;
@@ -235,14 +236,14 @@ public final class Store {
     }
 
     /**
-     * A view of which it is known how far it goes in the log.
+     * A view together with its position in the log.
      *
-     * @param view what is committed
-     * @param appliedIndex the last entry whose effects it holds
+     * @param view the committed state
+     * @param appliedIndex the last entry whose effects the view contains
      */
     public record Pinned(StoreView view, long appliedIndex) {}
 
-    /** Opens a view together with the index of the last applied entry; waits for the batch that is under way. */
+    /** Opens a view together with the applied index. Blocks until the current batch ends. */
     public Pinned pin() {
         writer.lock();
         try {
@@ -252,7 +253,7 @@ public final class Store {
         }
     }
 
-    /** The term of the last applied entry. */
+    /** Returns the term of the last applied entry. */
     public long appliedTerm() {
         try (ReadView view = backend.openView()) {
             return StoreMeta.TERM.read(view, 0);
@@ -337,7 +338,7 @@ public final class Store {
         }
     }
 
-    /** Checks whether a compaction can be asked for. */
+    /** Checks that a compaction revision is neither already compacted nor in the future. */
     static void checkCompaction(StoreView view, long at) {
         if (at <= view.compacted()) {
             throw new RequestException(EtcdError.COMPACTED);

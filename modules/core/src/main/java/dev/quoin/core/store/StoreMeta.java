@@ -7,7 +7,7 @@ import dev.quoin.api.storage.WriteTxn;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The single values of the meta table, each eight bytes big-endian; more may follow, which early versions ignore. */
+/** The scalar values in the meta table. Each is 8 bytes, big-endian. Early releases ignore any trailing bytes. */
 enum StoreMeta {
     /** The version of the tables' format. */
     FORMAT("format"),
@@ -17,13 +17,11 @@ enum StoreMeta {
     COUNTS_VERIFIED("counts_verified"),
     /** The term of the last applied entry. */
     TERM("term"),
-    /**
-     * The revision of the last change; behind it, {@link StoreSize} keeps the size and for which compaction it holds.
-     */
+    /** The revision of the last change. {@link StoreSize} appends the size and the compaction that it is valid for. */
     REVISION("revision"),
-    /** The revision up to which history was given up. */
+    /** The compacted revision. */
     COMPACTED("compacted"),
-    /** The revision up to which what was given up has been removed too. */
+    /** The revision of the last finished compaction, whose obsolete versions have all been removed. */
     COMPACTED_DONE("compacted_done");
 
     private final byte[] key;

@@ -8,13 +8,14 @@ import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;
 
 /**
- * How many bytes all versions of all keys take, the same on every member and backend: each change adds what it brings,
- * and a compaction takes away what it removes. The sum is stored behind the revision, which is written with each change
- * anyway. Where a store has none, because an early version wrote it, a scan finds it. Written under the lock of the
- * store's writer.
+ * Tracks the size of all versions of all keys, which is equal on every member and backend.
+ *
+ * <p>Each change adds its size, and compaction subtracts the versions that it removes. The sum is stored after the
+ * revision, which every change writes anyway. If a store from an early release has no sum, a scan computes it. Updated
+ * under the store's writer lock.
  */
 final class StoreSize {
-    /** What a version takes beside its record and two copies of its key: rows and pages of their own. */
+    /** The overhead of a version in rows and pages, in addition to its record and two copies of its key. */
     private static final int VERSION_BYTES = 48;
 
     private static final int STORED_BYTES = 3 * Long.BYTES;
@@ -24,23 +25,23 @@ final class StoreSize {
     private boolean isScanned;
     private volatile long shown;
 
-    /** What a version takes; a deletion has no record. */
+    /** Returns the size of a version. A deletion has no record. */
     static long of(int keyBytes, int recordBytes) {
         return VERSION_BYTES + 2L * keyBytes + recordBytes;
     }
 
-    /** The size; -1 until it is known. Any thread. */
+    /** Returns the size, or -1 until it is known. Thread-safe. */
     long bytes() {
         return isKnown ? shown : -1;
     }
 
-    /** Adds or takes away. While a scan runs, the sum of changes since it began is kept. */
+    /** Adds a positive or negative change. During a scan, accumulates the changes since the scan began. */
     void add(long change) {
         bytes += change;
         shown = bytes;
     }
 
-    /** Reads what is stored, if it belongs to the state that is. */
+    /** Loads the stored size, if it is valid for the last finished compaction. */
     void load(ReadView view, long compactedDone, boolean isNew) {
         ByteBuffer stored = StoreMeta.REVISION.get(view);
         boolean whole = false;
@@ -55,7 +56,7 @@ final class StoreSize {
         isScanned = false;
     }
 
-    /** Writes the revision, and the size behind it when it is known. */
+    /** Writes the revision, followed by the size if it is known. */
     void write(WriteTxn txn, long revision, long compactedDone) {
         if (isKnown) {
             StoreMeta.REVISION.write(txn, revision, bytes, compactedDone);
@@ -64,13 +65,13 @@ final class StoreSize {
         }
     }
 
-    /** Begins a scan: changes from now on are added to what it finds. */
+    /** Begins a scan. Later changes are added to its result. */
     void beginScan() {
         bytes = 0;
         isScanned = true;
     }
 
-    /** Adds what a scan has found, whose view was opened when it began; unless the store was replaced meanwhile. */
+    /** Adds the result of a scan of the view from {@link #beginScan}, unless the store was replaced meanwhile. */
     void endScan(long found) {
         if (isScanned) {
             add(found);
@@ -78,7 +79,7 @@ final class StoreSize {
         }
     }
 
-    /** Adds up all versions of a view, for as long as that is wanted. */
+    /** Sums the sizes of all versions in a view. Stops early if {@code isWanted} returns false. */
     static long scan(ReadView view, BooleanSupplier isWanted) {
         return scan(view, Tables.HEAD, isWanted) + scan(view, Tables.HISTORY, isWanted);
     }

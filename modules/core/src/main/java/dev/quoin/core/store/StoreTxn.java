@@ -66,7 +66,7 @@ public final class StoreTxn extends StoreView {
 
     private byte @Nullable [] lastHead;
 
-    /** Learns that a request is large. */
+    /** Receives notice that a request is large. */
     @FunctionalInterface
     public interface Listener {
         /**

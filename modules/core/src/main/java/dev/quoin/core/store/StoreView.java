@@ -8,7 +8,7 @@ import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The store at one point in time, or as a transaction under way sees it. Used by one thread at a time. */
+/** The store at one point in time, or as an open transaction sees it. Used by one thread at a time. */
 public class StoreView implements AutoCloseable {
     private final ReadView view;
     private final long revision;
@@ -16,7 +16,7 @@ public class StoreView implements AutoCloseable {
     private final boolean hasUnfinished;
     private final KvRecord probe = new KvRecord();
 
-    /** Over a backend's view whose last revision and compacted revision are known. */
+    /** Wraps a backend view whose last revision and compacted revision are known. */
     public StoreView(ReadView view, long revision, long compacted) {
         this(view, revision, compacted, false);
     }
@@ -31,7 +31,7 @@ public class StoreView implements AutoCloseable {
         this.compacted = compacted;
     }
 
-    /** The revision of the last change visible here. */
+    /** Returns the revision of the last change visible here. */
     public long revision() {
         return revision;
     }
@@ -41,17 +41,17 @@ public class StoreView implements AutoCloseable {
         return !hasUnfinished && atRevision >= revision();
     }
 
-    /** The revision up to which history was given up; reading at it still works. */
+    /** Returns the compacted revision, which is itself still readable. */
     public long compacted() {
         return compacted;
     }
 
-    /** The revision up to which what was given up has been removed, -1 when none was. */
+    /** Returns the revision of the last finished compaction, or -1 if there is none. */
     public long compactedDone() {
         return StoreMeta.COMPACTED_DONE.read(backend(), -1);
     }
 
-    /** The term of the last applied entry. */
+    /** Returns the term of the last applied entry. */
     public long term() {
         return StoreMeta.TERM.read(backend(), 0);
     }
@@ -62,10 +62,10 @@ public class StoreView implements AutoCloseable {
     }
 
     /**
-     * Checks a revision asked for.
+     * Validates a requested revision.
      *
-     * @return the revision to read at: the present one for 0 and below
-     * @throws RequestException when it lies in the future or was compacted
+     * @return the revision to read at, which is the current one for 0 and below
+     * @throws RequestException if the revision is compacted or in the future
      */
     public long checkRevision(long asked) {
         if (asked <= 0) {
@@ -80,7 +80,7 @@ public class StoreView implements AutoCloseable {
         return asked;
     }
 
-    /** The present version of a key, or null; valid until the next call. */
+    /** Returns the current version of a key, or null. The buffer is valid until the next call. */
     public @Nullable ByteBuffer head(byte[] key) {
         return hasUnfinished ? at(key, revision) : backend().get(Tables.HEAD, key);
     }
@@ -90,7 +90,7 @@ public class StoreView implements AutoCloseable {
         return hasUnfinished ? view.get(Tables.HEAD, key) : head(key);
     }
 
-    /** The version of a key in force at a revision, or null; valid until the next call. */
+    /** Returns the version of a key visible at a revision, or null. The buffer is valid until the next call. */
     public @Nullable ByteBuffer at(byte[] key, long atRevision) {
         ByteBuffer head = headRow(key);
         if (isHead(atRevision) || (head != null && probe.read(head).modRevision() <= atRevision)) {
@@ -119,17 +119,17 @@ public class StoreView implements AutoCloseable {
         }
     }
 
-    /** How many keys a range has at a checked revision. */
+    /** Counts the keys in a range at a validated revision. */
     public long count(KeyRange range, long atRevision) {
         return KeyCount.of(this, range, atRevision);
     }
 
-    /** Goes over the keys of a range at a checked revision. */
+    /** Scans the keys in a range at a validated revision. */
     public KeyScan scan(KeyRange range, long atRevision) {
         return scan(backend()::cursor, range, atRevision);
     }
 
-    /** The same for going once over much, without making the backend keep it in memory. */
+    /** Scans a large range once, without filling the backend's cache. */
     public KeyScan sweep(KeyRange range, long atRevision) {
         return scan(backend()::sweep, range, atRevision);
     }
@@ -143,9 +143,9 @@ public class StoreView implements AutoCloseable {
                 : new PastScan(cursors, range, atRevision);
     }
 
-    /** How the backend is to open cursors. */
+    /** Opens backend cursors, either cached or uncached. */
     interface Cursors {
-        /** As {@link ReadView#cursor}. */
+        /** Opens a cursor, like {@link ReadView#cursor}. */
         Cursor open(Table table, byte @Nullable [] from, byte @Nullable [] to);
     }
 

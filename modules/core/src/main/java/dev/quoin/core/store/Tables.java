@@ -9,7 +9,7 @@ public final class Tables {
     public static final Table HEAD = new Table(0, "head");
     /** {@link HistoryKey} → a superseded version, or nothing for a deletion. */
     public static final Table HISTORY = new Table(1, "history", true);
-    /** {@link LogRow} key (revision) → what happened to which key. */
+    /** {@link LogRow} key (revision, user key) → the change of that key. */
     public static final Table LOG = new Table(2, "log", true);
     /** Lease id → grant. */
     public static final Table LEASE = new Table(3, "lease");
@@ -25,7 +25,7 @@ public final class Tables {
     /** First key of a block of neighbouring keys → how many it has; see {@link BlockCounts}. */
     public static final Table COUNT = new Table(8, "count");
 
-    /** Name of a setting → value: whether authentication is on, and the auth revision. */
+    /** Setting name → value: whether authentication is enabled, and the auth revision. */
     public static final Table AUTH = new Table(9, "auth");
     /** Name of a user → user. */
     public static final Table AUTH_USER = new Table(10, "auth_user");

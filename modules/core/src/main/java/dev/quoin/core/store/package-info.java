@@ -1,4 +1,4 @@
-/** What is stored and how: tables, records, the views and transactions over them, and the events that come out. */
+/** The MVCC store: tables, records, the views and transactions over them, and the events that writes produce. */
 @NullMarked
 package dev.quoin.core.store;
 

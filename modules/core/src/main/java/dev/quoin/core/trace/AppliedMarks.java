@@ -5,21 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The marked requests of a batch that is being applied; most batches have none. Used by the apply thread. */
+/** Collects the traced requests of the batch being applied. Most batches have none. Used by the apply thread. */
 public final class AppliedMarks {
     private final @Nullable Tracing tracing;
     private final List<byte[]> marks = new ArrayList<>();
     private final List<byte[]> answered = new ArrayList<>();
 
-    /** @param tracing null where nothing is traced */
+    /** Creates an empty collection. {@code tracing} is null if tracing is off. */
     public AppliedMarks(@Nullable Tracing tracing) {
         this.tracing = tracing;
     }
 
     /**
-     * A request was carried out.
+     * Records an applied request.
      *
-     * @param isAnswered whether this member answers it
+     * @param isAnswered whether this member sends its response
      */
     public void add(byte[] mark, boolean isAnswered) {
         if (tracing != null) {
@@ -30,7 +30,7 @@ public final class AppliedMarks {
         }
     }
 
-    /** The batch is over: it was begun, it was in the store, its answers had left. */
+    /** Reports the spans of a finished batch, given the times at which it started, was committed and had responded. */
     public void tell(long begun, long stored, long ended) {
         if (tracing == null || marks.isEmpty()) {
             return;

@@ -9,7 +9,7 @@ import dev.quoin.core.caller.CallObserver;
 import dev.quoin.core.caller.Caller;
 import org.jspecify.annotations.Nullable;
 
-/** One call that is traced: its request bears a mark, by which other members know it. */
+/** Observes one traced call. Its request carries a trace mark, by which other members recognize it. */
 public final class FollowedCall implements CallObserver {
     private final Tracing tracing;
     private final Clock clock;
@@ -21,7 +21,7 @@ public final class FollowedCall implements CallObserver {
         this.span = span;
     }
 
-    /** Follows the calls that tracing chooses; null without tracing. */
+    /** Returns a source that observes the sampled calls, or null if tracing is off. */
     public static CallObserver.@Nullable Source source(@Nullable Tracing tracing, Clock clock) {
         return tracing == null ? null : (call, request) -> begin(tracing, clock, call);
     }

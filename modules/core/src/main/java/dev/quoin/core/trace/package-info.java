@@ -1,4 +1,4 @@
-/** The way of a followed call: what it waits for, and what becomes of its request on each member. */
+/** Tracing of calls: their waits, and the stages of their requests on each member. */
 @NullMarked
 package dev.quoin.core.trace;
 

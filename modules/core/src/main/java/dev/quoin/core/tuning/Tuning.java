@@ -3,18 +3,18 @@ package dev.quoin.core.tuning;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
+ * The settings of this module's optimizations. Zero or false disables one; benchmarks/tricks measures the effect.
  *
- * @param knownBlocks blocks of counted keys in memory, enough for ten million keys. The put of a new key searches less;
- *     they take a mebibyte
- * @param loopKeys keys of a range that its event loop reads itself. A short read changes no thread; other connections
- *     of the loop wait for it
- * @param shareViews reads that a loop serves in one go share a view. A get opens none; the view stays open until the
- *     loop is idle
- * @param sweepBytes a range bypasses the backend's cache from this size on. The cache keeps other data; the next long
- *     range reads the files again
- * @param compactionRest while others write, the compactor rests so many times as long as it worked. Writes wait less; a
- *     compaction takes longer
+ * @param knownBlocks the number of cached key count blocks. The default covers 10 million keys in 1 MiB, and saves a
+ *     lookup when a put creates a key
+ * @param loopKeys the number of keys of a range that the event loop reads itself. Short reads avoid a thread switch,
+ *     but delay the loop's other connections
+ * @param shareViews whether reads in one pass of an event loop share a view. A get then opens no view, but the shared
+ *     one stays open until the loop is idle
+ * @param sweepBytes the size above which a range bypasses the backend's cache. The cache keeps other data, but the next
+ *     long range reads the files again
+ * @param compactionRest the compactor's pause under write load, as a multiple of its working time. Writes wait less,
+ *     but compaction takes longer
  * @param partBytes the heap size of uncommitted writes at which the store commits, even in the middle of a batch or a
  *     request. This is a memory bound and cannot be switched off: at zero, each change is committed separately
  */

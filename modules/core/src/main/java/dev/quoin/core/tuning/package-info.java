@@ -1,4 +1,4 @@
-/** The constants of the core's tricks for speed. */
+/** The settings of the core's optimizations. */
 @NullMarked
 package dev.quoin.core.tuning;
 

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts history by itself while the member leads, with etcd's arithmetic of periods and revisions. Used by one
+ * Compacts the history automatically while this member leads, on etcd's periodic or revision schedule. Used by one
  * agent.
  */
 public final class AutoCompactor {
@@ -33,15 +33,15 @@ public final class AutoCompactor {
     private final Proposer proposer;
     private final BooleanSupplier leading;
     private final CompactionOptions options;
-    /** The revisions at the last looks, the one a period ago in front. */
+    /** The sampled revisions of the last period, oldest first. */
     private final Deque<Long> seen = new ArrayDeque<>();
 
     private long lastRevision;
     private long lastSuccess;
-    /** The whole period at first, then at most an hour. */
+    /** The time between compactions: the whole period at first, then at most 1 hour. */
     private long interval;
 
-    /** Members that do not lead only remember revisions, to go on where they become leader. */
+    /** Creates the compactor. Followers only sample revisions, so that they can continue after becoming leader. */
     public AutoCompactor(MemberContext context, Proposer proposer, CompactionOptions options) {
         this.agent = context.agent();
         this.clock = context.clock();

@@ -8,13 +8,15 @@ import dev.quoin.api.host.Clock;
 import dev.quoin.core.read.LinearizableReads;
 
 /**
- * Finds out when this member has caught up with what happened while it was away. One answered barrier does not tell: a
- * member that gets a snapshot had asked before that was taken, and comes out of it with everything still to be applied
- * that was put meanwhile. So it asks until an answer comes soon, which means that what was missing was little; and not
- * much may be waiting to be applied either, or the engine would refuse what clients send. Used by one agent.
+ * Detects when this member has caught up after a restart. Used by one agent.
+ *
+ * <p>One completed read barrier is not enough. If the member receives a snapshot, the barrier may predate it, and all
+ * entries committed during the transfer remain to be applied. So the barrier is repeated until one completes quickly,
+ * which shows that little was missing. The apply backlog must also be small, or the consensus engine would refuse
+ * client requests.
  */
 final class CatchingUp {
-    /** Far from the number of waiting entries at which an engine refuses proposals. */
+    /** Well below the apply backlog at which a consensus engine refuses proposals. */
     static final long MOST_WAITING = 1000;
 
     private final ConsensusNode consensus;
@@ -27,11 +29,11 @@ final class CatchingUp {
     private boolean over;
 
     /**
-     * For a member.
+     * Creates the detector.
      *
-     * @param agent the one that uses this
-     * @param soonNanos how long a member takes to apply what is missing when it is up to date
-     * @param caughtUp is run once, on the agent
+     * @param agent the agent that owns this object
+     * @param soonNanos the barrier latency below which the member counts as up to date
+     * @param caughtUp runs once, on the agent
      */
     CatchingUp(
             ConsensusNode consensus,
@@ -52,7 +54,7 @@ final class CatchingUp {
         return over;
     }
 
-    /** To be called from time to time: asks, unless an answer is waited for. */
+    /** Starts a read barrier unless one is pending. Call periodically. */
     void look() {
         if (over || asking || consensus.status().leaderId() == 0) {
             return;

@@ -11,15 +11,15 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread that removes what compactions gave up, a small step at a time, so that writes go on in between. */
+/** The thread that removes compacted versions in small steps, so that writes continue in between. */
 public final class Compactor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final int INBOX = 1024;
     private static final double NANOS_A_MILLI = 1e6;
-    /** A step holds up writes for well under a millisecond. */
+    /** Small enough that a step blocks writes for well under 1 ms. */
     private static final int ROWS_A_STEP = 100;
 
-    /** Others write while their last commit is not longer ago than this, in nanoseconds. */
+    /** The store counts as busy for this many nanoseconds after a commit. */
     private static final long BUSY = 100_000_000L;
 
     private final Clock clock;
@@ -36,7 +36,7 @@ public final class Compactor implements AutoCloseable {
     private volatile long lastCommit;
     private volatile boolean closing;
 
-    /** @param restFactor while others write, it rests so many times as long as a step took */
+    /** Creates the compactor. While the store is busy, it pauses for {@code restFactor} times each step's duration. */
     public Compactor(Host host, Store store, int restFactor) {
         this.clock = host.clock();
         this.lastCommit = clock.nanoTime() - BUSY;
@@ -58,7 +58,7 @@ public final class Compactor implements AutoCloseable {
         this.agent = host.startAgent("compactor", INBOX, () -> {});
     }
 
-    /** Goes on with what an earlier run left. */
+    /** Resumes any compaction that an earlier run left unfinished. */
     public void start() {
         agent.offer(this::step);
         agent.offer(this::findSize);
@@ -68,7 +68,7 @@ public final class Compactor implements AutoCloseable {
         store.findSize(() -> !closing);
     }
 
-    /** Something was committed, perhaps a compaction; any thread. */
+    /** Called after each commit, which may include a compaction. Thread-safe. */
     public void committed() {
         lastCommit = clock.nanoTime();
         if (compaction.isPending() && store.compacted() != begun) {
@@ -77,7 +77,7 @@ public final class Compactor implements AutoCloseable {
         }
     }
 
-    /** The store was replaced by another; any thread. */
+    /** Called after a snapshot has replaced the store. Thread-safe. */
     public void storeReplaced() {
         agent.offer(() -> {
             step();
@@ -86,7 +86,7 @@ public final class Compactor implements AutoCloseable {
         });
     }
 
-    /** Runs a task once all that was given up at a revision is removed; any thread. */
+    /** Runs a task once the compaction at a revision has removed all its versions. Thread-safe. */
     public void whenRemoved(long revision, Runnable task) {
         boolean accepted = agent.offer(() -> {
             waiting.add(new Waiting(revision, task));

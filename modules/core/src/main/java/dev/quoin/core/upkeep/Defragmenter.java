@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the space that deletions left behind back, while reads and writes go on. A caller is answered when it is done.
- * All who call while the work goes on for others share the next turn, so at most one turn waits.
+ * Reclaims the disk space of deleted data while reads and writes continue. Callers get a response when it is done. All
+ * calls that arrive during a run share the next one, so at most one run is queued.
  */
 public final class Defragmenter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Defragmenter.class);
@@ -48,7 +48,7 @@ public final class Defragmenter implements AutoCloseable {
         this.worker = host.startAgent("defragment", INBOX, () -> {});
     }
 
-    /** Answers once the space is given back, or says why it could not be. */
+    /** Responds once the space is reclaimed, or fails the call with the reason. */
     public void defragment(Call call, Supplier<MessageLite> response) {
         boolean first = await(failure -> {
             if (failure == null) {
@@ -58,12 +58,12 @@ public final class Defragmenter implements AutoCloseable {
             }
         });
         if (first && !worker.offer(this::turn)) {
-            // The inbox has room for the turn that waits, unless the node ends.
+            // The inbox always has space for the one queued run, unless the node is stopping.
             call.fail(StatusCode.UNAVAILABLE, "etcdserver: server stopped");
         }
     }
 
-    /** Returns whether nobody has waited for this turn. */
+    /** Registers a caller for the next run, and returns true if it is the first. */
     private synchronized boolean await(Consumer<@Nullable StorageException> answer) {
         waiting.add(answer);
         return waiting.size() == 1;
@@ -81,7 +81,7 @@ public final class Defragmenter implements AutoCloseable {
         served.forEach(answer -> answer.accept(failure));
     }
 
-    /** Returns why the disk has no room for the work, or null. */
+    /** Defragments the backend. Returns the exception if the disk is too full for that, otherwise null. */
     private @Nullable StorageException reclaim() {
         long before = backend.stats().diskBytes();
         LOG.info("starting defragmentation");

@@ -11,27 +11,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the store durable from time to time and lets the consensus log go up to there. How often decides how much of
- * the log a restart after a crash replays: not more than what some seconds or some thousand entries or some megabytes
- * bring.
+ * Periodically syncs the store to disk, and compacts the consensus log up to the durable index. Limits on time, entries
+ * and bytes between syncs bound how much of the log is replayed after a crash.
  */
 public final class LogTrimmer implements AutoCloseable {
     private static final int INBOX = 16;
     private static final long TICK_NANOS = 100_000_000L;
-    /** Where nothing was applied since the last look, the next one comes later, up to so many ticks. */
+    /** While nothing is applied, the check interval backs off to this many ticks. */
     private static final int MOST_TICKS = 8;
 
     private static final long PAUSE_ENDS_AT = 4;
 
     /**
-     * With little room, not more is applied between two syncs than this share of it, so that a sync finds room and the
-     * log can be cut; but at least so much.
+     * On a nearly full volume, the data applied between syncs is limited to 1/16 of the free space, but to no less than
+     * {@link #LEAST_BYTES}. The sync then still fits, and the log can be compacted.
      */
     private static final long SHARE_OF_ROOM = 16;
 
     private static final long LEAST_BYTES = 1 << 20;
 
-    /** How long after a sync that found no room the next one is tried. */
+    /** The retry delay after a sync failed for lack of disk space. */
     private static final long TRY_AGAIN = 500_000_000L;
 
     private static final Logger LOG = LoggerFactory.getLogger(LogTrimmer.class);
@@ -47,10 +46,10 @@ public final class LogTrimmer implements AutoCloseable {
     private long lastBytes;
     private long seenIndex;
     private int ticks = 1;
-    /** The last sync found no room. */
+    /** True if the last sync failed for lack of disk space. */
     private volatile boolean full;
 
-    /** @param appliedBytes the size of all commands applied so far */
+    /** Creates the trimmer. {@code appliedBytes} supplies the total size of the applied commands. */
     public LogTrimmer(
             Host host,
             StorageBackend backend,
@@ -75,7 +74,7 @@ public final class LogTrimmer implements AutoCloseable {
         agent.schedule(TICK_NANOS, this::tick);
     }
 
-    /** Whether the store's volume is full, as the last sync found it; any thread. */
+    /** Returns true if the last sync found the store's volume full. Thread-safe. */
     public boolean isFull() {
         return full;
     }
@@ -83,7 +82,7 @@ public final class LogTrimmer implements AutoCloseable {
     private void tick() {
         if (isDue()) {
             lastSync = host.clock().nanoTime();
-            // Before the sync, so that what is applied meanwhile counts for the next one.
+            // Read before the sync, so that entries applied during it count toward the next one.
             lastBytes = appliedBytes.getAsLong();
             sync();
         }
@@ -93,7 +92,9 @@ public final class LogTrimmer implements AutoCloseable {
         agent.schedule(ticks * TICK_NANOS, this::tick);
     }
 
-    /** Without room nothing is lost: the log keeps what the store could not take. */
+    /**
+     * Syncs the store. A full disk loses no data, because the log keeps the entries that are not durable in the store.
+     */
     private void sync() {
         try {
             long durable = backend.sync();

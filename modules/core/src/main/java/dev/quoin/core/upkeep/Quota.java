@@ -10,15 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the store within its quota, which counts the space that live records need and not what the files occupy, and
- * within its volumes. A member that is over the quota, or has a volume that is full, raises the alarm NOSPACE, and
- * until that is cleared every member refuses requests that add something. The member that raised it clears it once
- * there is space again: after a compaction, after deletions, after a restart with a larger quota, or when its volume
- * has room. An operator may clear it too, and one that an operator raised only an operator clears.
+ * Enforces the storage quota and the capacity of the volumes. The quota counts the size of live records, not of files.
+ *
+ * <p>A member that exceeds the quota or has a full volume raises the NOSPACE alarm. Until it is cleared, every member
+ * refuses requests that add data. The member that raised it clears it once space is available again: after a
+ * compaction, deletions or a restart with a larger quota, or when its volume has free space. An operator may also clear
+ * it, and only an operator can clear an alarm that an operator raised.
  */
 public final class Quota {
     private static final Logger LOG = LoggerFactory.getLogger(Quota.class);
-    /** The alarm is cleared below this share of the quota, so that it does not come and go. */
+    /** The alarm is cleared below this fraction of the quota, so that it does not flap. */
     private static final double CLEAR_BELOW = 0.9;
 
     private final Store store;
@@ -29,7 +30,7 @@ public final class Quota {
     private volatile boolean exceeded;
     private volatile boolean proposed;
 
-    /** @param syncs says whether the store found room for what it last wrote */
+    /** Creates the quota. {@code syncs} reports whether the last sync ran out of disk space. */
     public Quota(
             Store store,
             ConsensusNode consensus,
@@ -44,22 +45,22 @@ public final class Quota {
         this.quotaBytes = quotaBytes;
     }
 
-    /** Refuses a request that adds something while this member has no space for it; any thread. */
+    /** Refuses a request that adds data while this member is out of space. Thread-safe. */
     public void check() {
         if (exceeded) {
             throw new RequestException(EtcdError.NO_SPACE);
         }
     }
 
-    /** Looks at the space, raises or clears the alarm; by one thread, several times a second. */
+    /** Checks the space, and raises or clears the alarm. Called by one thread, several times a second. */
     void look() {
         lookAgain(() -> {});
     }
 
     /**
-     * Looks at the space at once, after something that an operator did about it; by the same thread.
+     * Checks the space immediately after an operator's action. Called by the same thread as {@link #look}.
      *
-     * @param seen runs when the next request is judged by it; on any thread
+     * @param seen runs on any thread once the result applies to new requests
      */
     void lookAgain(Runnable seen) {
         boolean full = volumes.areFull();
@@ -67,7 +68,8 @@ public final class Quota {
         boolean large = quotaBytes > 0 && used > quotaBytes;
         boolean over = large || full;
         boolean raised = isRaised();
-        // Nobody is refused before the alarm says why; so it begins with the alarm, and ends with the excess.
+        // Refusals start only after the alarm is raised, so that it explains them, and stop as soon as space is
+        // available.
         exceeded = over && (exceeded || raised);
         if (over != raised && !proposed && (over || mayClear(used))) {
             propose(over, large, used, seen);
@@ -80,7 +82,9 @@ public final class Quota {
         return alarms.isRaised(AlarmType.NOSPACE, memberId);
     }
 
-    /** An alarm that was raised by hand stands until it is lifted by hand. */
+    /**
+     * Returns true if usage is low enough and this member raised the alarm. A manual alarm must be cleared manually.
+     */
     private boolean mayClear(long used) {
         return (quotaBytes <= 0 || used < quotaBytes * CLEAR_BELOW) && alarms.isOwn(AlarmType.NOSPACE, memberId);
     }

@@ -22,17 +22,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a member does of its own accord, a few times a second: it makes its name and client URLs known to the cluster,
- * watches its quota, and gives up requests that are past their time.
+ * Runs a member's periodic maintenance, a few times a second: it publishes the member's name and client URLs to the
+ * cluster, checks the quota, and times out pending requests.
  */
 public final class Upkeep {
 
     private static final long TICK = 200_000_000L;
-    /** Where the log has not grown since the last look. */
+    /** The tick interval while the log is idle. */
     private static final long IDLE_TICK = 5 * TICK;
 
     private static final long FIRST_TICK = 2_000_000L;
-    /** A proposal of its own that was lost is made again after so many ticks. */
+    /** A lost proposal of the member's attributes is retried after this many ticks. */
     private static final int RETRY_TICKS = 25;
 
     private final Clock clock;
@@ -50,7 +50,7 @@ public final class Upkeep {
     private int ticksUntilRetry;
     private long seenIndex;
 
-    /** @param electionNanos how long members wait for a leader before they campaign */
+    /** Creates the maintenance task. {@code electionNanos} is the election timeout. */
     public Upkeep(
             MemberContext context,
             Proposer proposer,
@@ -82,9 +82,9 @@ public final class Upkeep {
     }
 
     /**
-     * Looks at the quota at once, because an operator has done something about it.
+     * Checks the quota immediately after an operator's action.
      *
-     * @param seen runs when the next request is judged by it; on any thread
+     * @param seen runs on any thread once the result applies to new requests
      */
     public void lookAtQuota(Runnable seen) {
         if (!agent.offer(() -> quota.lookAgain(seen))) {
@@ -100,7 +100,7 @@ public final class Upkeep {
         }
         if (published) {
             quota.look();
-            // What was known of this member before it was away is no reason to send it clients.
+            // Attributes published before a restart do not show that this member is ready for clients.
             catchingUp.look();
         }
         boolean idle = status.lastIndex() == seenIndex;

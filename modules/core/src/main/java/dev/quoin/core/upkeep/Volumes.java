@@ -3,11 +3,11 @@ package dev.quoin.core.upkeep;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.core.store.Store;
 
-/** Whether the volumes of the store and of the log can take more data. Used by one thread. */
+/** Tracks whether the volumes of the store and the log can take more data. Used by one thread. */
 final class Volumes {
-    /** From so much room on, data is taken again, so that this does not change with every entry, */
+    /** A full volume accepts data again above this much free space, so that the state does not flap. */
     private static final long GO_ON_BYTES = 16 << 20;
-    /** or from as much as the data takes, on a volume or in a store that has never more. */
+    /** For a smaller store the threshold is its size, but at least this much, so that a small volume can recover. */
     private static final long LEAST_BYTES = 1 << 20;
 
     private final Store store;
@@ -21,7 +21,7 @@ final class Volumes {
         this.syncs = syncs;
     }
 
-    /** Looks how much room there is. */
+    /** Checks the free space, and returns true if a volume is full. */
     boolean areFull() {
         long room = Math.min(store.backend().room(), consensus.room());
         long goOn = Math.clamp(store.inUseBytes(), LEAST_BYTES, GO_ON_BYTES);

@@ -1,4 +1,4 @@
-/** Maintenance that a member does of its own accord. */
+/** A member's background maintenance: compaction, defragmentation, syncing and the quota. */
 @NullMarked
 package dev.quoin.core.upkeep;
 

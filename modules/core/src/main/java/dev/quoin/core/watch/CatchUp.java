@@ -8,14 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings watches that are behind (in etcd: unsynced) up to date, in turns of bounded work: from the ring where it
- * reaches back far enough, else from the log, which another agent reads. A stream that takes no more lets its watches
- * wait where they are. Used by the hub.
+ * Brings watches that are behind (etcd's unsynced watchers) up to date, in turns of bounded work. Events come from the
+ * ring if it reaches back far enough, and otherwise from the revision log, which another agent reads. Watches on a
+ * stream under backpressure are parked at their position. Used by the hub.
  */
 final class CatchUp {
-    /** How many waiting watches are looked at in a turn. */
+    /** The maximum number of queued watches examined per turn. */
     private static final int EXAMINED = 4096;
-    /** Asking so few ranges whether a key lies in them is cheaper than asking the index. */
+    /** Up to this many ranges, testing each range for a key is cheaper than an index lookup. */
     private static final int FEW = 8;
 
     private final Ring ring;
@@ -28,7 +28,7 @@ final class CatchUp {
     private final Runnable wake;
     private final Selections selections = new Selections();
     private final List<SharedRevision> stretch = new ArrayList<>();
-    /** Watches for which the ring reaches back far enough, at least when they were added. */
+    /** Watches whose next revision was in the ring when they were added. */
     private final ArrayDeque<Watcher> near = new ArrayDeque<>();
     /** Watches that need the log. */
     private final ArrayDeque<Watcher> far = new ArrayDeque<>();
@@ -55,19 +55,19 @@ final class CatchUp {
         this.wake = wake;
     }
 
-    /** Takes a watch that is behind. */
+    /** Queues a watch that is behind. */
     void add(Watcher watcher) {
         watchers.setBehind(watcher, Watcher.State.QUEUED);
         (watcher.next >= ring.first() ? near : far).add(watcher);
     }
 
-    /** Takes a watch that is behind and whose stream takes no more. */
+    /** Parks a watch that is behind until its stream is writable again. */
     void park(Watcher watcher) {
         watchers.setBehind(watcher, Watcher.State.PARKED);
         watcher.stream().parked.add(watcher);
     }
 
-    /** The stream takes more. */
+    /** Queues the parked watches of a stream that has become writable. */
     void unpark(WatchStream stream) {
         Watcher watcher;
         while ((watcher = stream.parked.poll()) != null) {
@@ -108,7 +108,7 @@ final class CatchUp {
             reading = batch;
             Interest interest = new Interest(batch.members());
             boolean previous = batch.wantsPrevious();
-            // Refused only when the hub is being closed.
+            // The inbox refuses the task only when the hub is closing.
             logAgent.offer(() -> {
                 page = log.read(batch.from(), interest, previous);
                 wake.run();
@@ -132,7 +132,7 @@ final class CatchUp {
         stretch.clear();
     }
 
-    /** The next batch of those who wait, if any can go on. */
+    /** Returns the next batch of queued watches, or null if none can proceed. */
     private @Nullable CatchUpBatch gather(ArrayDeque<Watcher> queue) {
         CatchUpBatch batch = null;
         for (int left = Math.min(queue.size(), EXAMINED); left > 0; left--) {

@@ -5,14 +5,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Watches that are behind by about as much, and so walk over the same revisions together. Used by the hub. */
+/** Watches that are about equally far behind, and therefore share one pass over the revisions. Used by the hub. */
 final class CatchUpBatch {
     private final WatchLimits limits;
     private final List<Watcher> members = new ArrayList<>();
     private final Set<WatcherList> ranges = new HashSet<>();
     private final long from;
 
-    /** Begins where the leader is. */
+    /** Creates a batch that starts at the first watch's next revision. */
     CatchUpBatch(Watcher leader, WatchLimits limits) {
         this.limits = limits;
         from = leader.next;
@@ -20,8 +20,7 @@ final class CatchUpBatch {
     }
 
     /**
-     * Takes a watch along whose next revision is not far behind the leader's; false for others, and when there are
-     * enough.
+     * Adds a watch that starts at or shortly after {@link #from}. Returns false for others, or if the batch is full.
      */
     boolean join(Watcher watcher) {
         boolean near = watcher.next >= from && watcher.next - from < limits.catchUpRevisions();
@@ -39,7 +38,7 @@ final class CatchUpBatch {
         ranges.add(watcher.peers);
     }
 
-    /** All members begin here or later. */
+    /** Returns the lowest next revision of the watches in the batch. */
     long from() {
         return from;
     }
@@ -48,12 +47,12 @@ final class CatchUpBatch {
         return members;
     }
 
-    /** The lists that members are in. */
+    /** Returns the watcher lists that the batch's watches belong to. */
     Set<WatcherList> ranges() {
         return ranges;
     }
 
-    /** Whether any member wants the versions before. */
+    /** Returns true if any watch in the batch wants previous versions. */
     boolean wantsPrevious() {
         return members.stream().anyMatch(member -> member.options().previous());
     }

@@ -5,14 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Events that some watches of a range want, in order, and the bytes that they share. Lives for one turn. Used by the
- * hub.
- */
+/** The ordered events for some watches of one range, and their shared encoding. Valid for one turn. Used by the hub. */
 final class Delivery {
-    /** An event of this size or more is sent from where it is; shorter ones are copied together. */
+    /** Events of at least this size are sent without a copy. Smaller ones are coalesced. */
     private static final int SHARED_FROM = 1024;
-    /** How much is copied together at most. */
+    /** The size at which coalescing into one buffer stops. */
     private static final int GATHERED = 64 << 10;
 
     private final int from;
@@ -24,16 +21,16 @@ final class Delivery {
     private long compacted;
 
     /**
-     * A stretch of events, for one response.
+     * Consecutive events for one response.
      *
-     * @param from the place of the first event
-     * @param to the place behind the last
-     * @param bytes of all its events, as fields of a response
-     * @param parts these bytes, to be sent as duplicates
+     * @param from the index of the first event
+     * @param to the index after the last event
+     * @param bytes the size of all its events as fields of a response
+     * @param parts the encoded events, which are shared and must be duplicated before sending
      */
     record Piece(int from, int to, long bytes, List<ByteBuffer> parts) {}
 
-    /** @param from the place in the selection where it begins */
+    /** Creates a delivery that starts at index {@code from} of the selection. */
     Delivery(int from, Watcher.Options options, SharedRevision[] revisions, int[] events, int size) {
         this.from = from;
         this.options = options;
@@ -42,7 +39,7 @@ final class Delivery {
         this.size = size;
     }
 
-    /** Whether it is what a watch with these options wants from a place on. */
+    /** Returns true if this delivery also serves a watch with these options that starts at this index. */
     boolean suits(int place, Watcher.Options other) {
         return from == place && options.selectsAs(other);
     }
@@ -51,24 +48,24 @@ final class Delivery {
         return size;
     }
 
-    /** The revision of an event. */
+    /** Returns the revision of an event. */
     long revision(int index) {
         return revisions[index].revision();
     }
 
-    /** The revision of the last event. */
+    /** Returns the revision of the last event. */
     long last() {
         return revision(size - 1);
     }
 
-    /** An event as a field of a response. */
+    /** Returns an event encoded as a field of a response. */
     byte[] encoded(int index) {
-        // What an event at or before the compacted revision replaced is given up, wherever it is still to be found.
+        // At or below the compacted revision, previous versions count as compacted even if they are still available.
         boolean previous = options.previous() && revision(index) > compacted;
         return revisions[index].encoded(events[index], previous);
     }
 
-    /** The events in pieces of whole revisions, each of about so many bytes. */
+    /** Splits the events into chunks of whole revisions, each of about {@code responseBytes}. */
     List<Piece> pieces(long responseBytes, long compactedRevision) {
         List<Piece> known = pieces;
         if (known == null || compacted != compactedRevision) {
@@ -96,7 +93,7 @@ final class Delivery {
         return to;
     }
 
-    /** Some events as a piece of their own. */
+    /** Returns a subrange of the events as one chunk. */
     Piece piece(int begin, int end) {
         List<ByteBuffer> parts = new ArrayList<>(1);
         long bytes = 0;

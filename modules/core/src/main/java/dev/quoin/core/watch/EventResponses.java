@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Sends events. Those of one revision share a response, which may hold several revisions; only a watch that asked for
- * fragments gets a large one in pieces. What differs from watch to watch stands before the events, whose bytes are
- * shared. Used by the hub.
+ * Sends event responses. The events of one revision share a response, which may hold several revisions. A large
+ * response is split only if the watch requested fragments. Per-watch fields precede the events, so that the encoded
+ * events can be shared. Used by the hub.
  */
 final class EventResponses {
-    /** Copying so little costs less than sending it as a part of its own. */
+    /** Below this size, copying the events is cheaper than sending them as a separate buffer. */
     private static final int COPIED = 2048;
     /** The fragment flag as a field: tag and value. */
     private static final int FRAGMENT_SIZE = 2;
@@ -23,14 +23,14 @@ final class EventResponses {
     private final LongSupplier compacted;
     private long sent;
 
-    /** @param compacted gives the compacted revision */
+    /** Creates a sender that reads the compacted revision from {@code compacted}. */
     EventResponses(Responses responses, WatchLimits limits, LongSupplier compacted) {
         this.responses = responses;
         this.limits = limits;
         this.compacted = compacted;
     }
 
-    /** How many events were sent so far. */
+    /** Returns the number of events sent so far. */
     long sent() {
         return sent;
     }
@@ -40,10 +40,10 @@ final class EventResponses {
     }
 
     /**
-     * Sends a watch what it wants.
+     * Sends a delivery to a watch.
      *
-     * @param through what the header of the last response says: the watch is now told of everything up to here
-     * @return false when a revision is larger than any response may be; what came before it is sent
+     * @param through the header revision of the last response; the watch has then received all events up to it
+     * @return false if a revision exceeds the maximum response size; the earlier responses have been sent
      */
     boolean send(Watcher watcher, Delivery delivery, long through) {
         List<Delivery.Piece> pieces = delivery.pieces(limits.responseBytes(), compacted.getAsLong());

@@ -7,9 +7,9 @@ import org.jctools.queues.SpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of what was applied from the apply thread to the hub. It is bounded: a batch that finds no room is left out,
- * and the hub learns that something is missing and reads it from the log. While nobody watches it is closed, and
- * offering costs one read of a flag.
+ * The bounded queue of applied revisions from the apply thread to the hub. If a batch does not fit, it is dropped, and
+ * the hub detects the gap and reads it from the revision log. The feed is closed while there are no watches, so that an
+ * offer costs one flag read.
  */
 final class Feed {
     private final SpscArrayQueue<Batch> queue;
@@ -26,9 +26,9 @@ final class Feed {
     }
 
     /**
-     * Hands over a batch that is committed; the apply thread only.
+     * Offers a committed batch. Apply thread only.
      *
-     * @return whether the hub has something to do
+     * @return true if the hub must be woken
      */
     boolean offer(List<RevisionEvents> revisions) {
         if (!open || revisions.isEmpty()) {
@@ -46,7 +46,7 @@ final class Feed {
         return true;
     }
 
-    /** The next batch, or null; the hub only. */
+    /** Returns the next batch, or null. Hub only. */
     @Nullable
     List<RevisionEvents> poll() {
         Batch batch = queue.poll();
@@ -61,12 +61,12 @@ final class Feed {
         return queue.isEmpty() && !lost;
     }
 
-    /** Makes the hub believe that batches were left out. */
+    /** Signals a gap to the hub, as if batches had been dropped. */
     void lose() {
         lost = true;
     }
 
-    /** Whether batches were left out since the last time this was asked; the hub only. */
+    /** Returns true if batches were dropped since the last call. Hub only. */
     boolean takeLost() {
         if (!lost) {
             return false;
@@ -75,17 +75,17 @@ final class Feed {
         return true;
     }
 
-    /** From now on every batch comes; the hub only. What the store holds after this call may or may not come. */
+    /** Starts accepting batches. A batch that is being committed during this call may or may not arrive. Hub only. */
     void open() {
         open = true;
     }
 
-    /** No more is wanted; the hub only. */
+    /** Stops accepting batches. Hub only. */
     void close() {
         open = false;
         lost = false;
         while (poll() != null) {
-            // What waits is wanted by nobody.
+            // Discard the queued batches.
         }
     }
 }

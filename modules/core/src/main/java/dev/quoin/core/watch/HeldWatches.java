@@ -10,9 +10,9 @@ import dev.quoin.protocol.watchers.HeldWatch;
 import dev.quoin.protocol.watchers.WatcherListResponse;
 import java.util.Collection;
 
-/** Tells who watches what at this member. Safe for use by any thread. */
+/** Lists the watches on this member and their clients. Thread-safe. */
 public final class HeldWatches {
-    /** More are counted, and not listed. */
+    /** The maximum number of watches listed. Further ones are only counted. */
     private static final int MOST = 1000;
 
     private static final ByteString OPEN_END = ByteString.copyFrom(new byte[1]);
@@ -20,13 +20,13 @@ public final class HeldWatches {
     private final WatchHub hub;
     private final Callers callers;
 
-    /** @param callers tell whose a stream is */
+    /** Creates a lister that identifies the user of each stream through {@code callers}. */
     public HeldWatches(WatchHub hub, Callers callers) {
         this.hub = hub;
         this.callers = callers;
     }
 
-    /** Answers a call with the list. */
+    /** Responds to a call with the list. */
     public void list(Call call) {
         hub.show(streams -> Answers.send(call, list(streams)));
     }
@@ -46,7 +46,7 @@ public final class HeldWatches {
         return list.setTotal(total).build();
     }
 
-    /** A stream goes on when the token that it began with has ended. */
+    /** Returns the stream's user, or an empty string if its token is no longer valid. A stream outlives its token. */
     private String user(Call call) {
         try {
             return callers.of(call).username();

@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which keys any of some watches wants. Does not change; the probe makes it one thread's at a time. */
+/**
+ * The union of the keys that a set of watches covers. The set is fixed, but the shared probe limits it to one thread at
+ * a time.
+ */
 final class Interest {
     private final Set<KeyProbe> keys = new HashSet<>();
     private final KeyProbe probe = new KeyProbe();
-    /** Ascending and apart from each other. */
+    /** Sorted and disjoint. */
     private final List<KeyRange> ranges = new ArrayList<>();
 
     Interest(List<Watcher> watchers) {
@@ -39,7 +42,7 @@ final class Interest {
         }
     }
 
-    /** Whether an end, where null is none at all, lies before a key or another end. */
+    /** Returns true if a range end sorts before a key or another end. Null means unbounded. */
     private static boolean isBefore(byte @Nullable [] end, byte @Nullable [] other) {
         return end != null && (other == null || Arrays.compareUnsigned(end, other) < 0);
     }

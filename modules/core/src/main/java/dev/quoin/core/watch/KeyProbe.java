@@ -3,7 +3,7 @@ package dev.quoin.core.watch;
 import dev.quoin.core.store.Keys;
 import java.util.Arrays;
 
-/** A byte string as a key of a hash map. One that is not in a map may be pointed at key after key. */
+/** A byte string as a hash map key. An instance that is not in a map may be reused for lookups. */
 final class KeyProbe {
     private byte[] key = Keys.EMPTY;
     private int hash;

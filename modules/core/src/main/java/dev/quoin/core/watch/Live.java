@@ -6,9 +6,9 @@ import dev.quoin.core.store.Store;
 import java.util.List;
 import java.util.Objects;
 
-/** Brings what is applied to the watches that are up to date, once for many batches. Used by the hub. */
+/** Delivers applied revisions to the watches that are up to date, several batches at a time. Used by the hub. */
 final class Live {
-    /** After so many batches others get their turn. */
+    /** The maximum number of batches per turn, so that the hub's other work is not starved. */
     private static final int BATCHES_A_TURN = 64;
 
     private final Store store;
@@ -28,7 +28,7 @@ final class Live {
         this.catchUp = catchUp;
     }
 
-    /** Takes what has come. */
+    /** Delivers the batches that have arrived in the feed. */
     void turn() {
         List<RevisionEvents> batch;
         for (int i = 0; i < BATCHES_A_TURN && (batch = feed.poll()) != null; i++) {
@@ -43,7 +43,7 @@ final class Live {
     }
 
     private void take(RevisionEvents source) {
-        // What comes after the last watch has ended is wanted by nobody.
+        // Skip revisions that were already seen, or that arrive after the last watch has ended.
         if (source.revision() <= ring.last() || watchers.count() == 0) {
             return;
         }
@@ -68,7 +68,7 @@ final class Live {
 
     private void deliver() {
         for (WatcherList list : selections.touched()) {
-            // From the end, because a watch that has to end leaves its place to the last one.
+            // Iterate backwards, because removing a watch moves the last one into its slot.
             for (int i = list.size() - 1; i >= 0; i--) {
                 deliver(list.get(i), Objects.requireNonNull(list.selection));
             }
@@ -90,7 +90,7 @@ final class Live {
         }
     }
 
-    /** Revisions up to one did not come: whoever is up to date is so no longer, and reads them from the log. */
+    /** Handles a gap in the feed up to a revision: live watches fall behind, and catch up from the revision log. */
     private void leap(long to) {
         long seen = ring.last();
         if (to <= seen) {

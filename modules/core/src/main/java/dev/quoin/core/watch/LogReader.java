@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads a stretch of the past from the revision log, on an agent of its own, because that reads from disk. */
+/** Reads past revisions from the revision log. Runs on its own agent because it reads from disk. */
 final class LogReader {
     private static final Logger LOG = LoggerFactory.getLogger(LogReader.class);
 
@@ -24,13 +24,13 @@ final class LogReader {
     }
 
     /**
-     * What was read.
+     * The result of one read.
      *
-     * @param revisions those with events that are wanted
-     * @param through all revisions up to here were looked at
+     * @param revisions the revisions that have matching events
+     * @param through the last revision that was examined
      * @param largeFollows true if the revision after {@code through} is too large for memory
-     * @param compacted nothing before this revision can be read any more
-     * @param failure why nothing could be read, or null
+     * @param compacted the compacted revision; earlier ones can no longer be read
+     * @param failure the reason why the read failed, or null
      */
     record Page(
             List<SharedRevision> revisions,
@@ -39,12 +39,12 @@ final class LogReader {
             long compacted,
             @Nullable String failure) {}
 
-    /** Reads from a revision on, until the limits of a turn. */
+    /** Reads from a revision up to the limits of one turn. */
     Page read(long from, Interest interest, boolean previous) {
         try {
             return readPage(from, interest, previous);
         } catch (RuntimeException e) {
-            // A damaged place in the past concerns those who want to see it, not the server.
+            // Corrupt history fails only the watches that read it, not the server.
             LOG.error("cannot read past revisions for watches, from revision {}", from, e);
             return new Page(
                     List.of(), from - 1, false, -1, "etcdserver: cannot read past revisions: " + e.getMessage());
@@ -78,8 +78,8 @@ final class LogReader {
     }
 
     /**
-     * The compacted revision itself can be watched, but what its versions replaced is gone, on every member from the
-     * same moment on.
+     * Strips the previous versions. The compacted revision can be watched, but every member treats the versions that it
+     * replaced as gone as soon as the compaction is applied.
      */
     private static RevisionEvents bare(RevisionEvents source) {
         return new RevisionEvents(

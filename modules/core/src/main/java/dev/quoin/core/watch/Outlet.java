@@ -2,7 +2,7 @@ package dev.quoin.core.watch;
 
 import dev.quoin.core.store.Store;
 
-/** Sends a watch what was collected for it, and notes how far it is then. Used by the hub. */
+/** Sends collected events to a watch and advances its position. Used by the hub. */
 final class Outlet {
     private final Store store;
     private final Watchers watchers;
@@ -16,7 +16,7 @@ final class Outlet {
         this.events = events;
     }
 
-    /** Sends events; the watch has then been told of everything up to a revision. */
+    /** Sends events, after which the watch has received everything up to {@code through}. */
     void send(Watcher watcher, Delivery delivery, long through) {
         if (events.send(watcher, delivery, through)) {
             watcher.progressDue = false;
@@ -37,13 +37,13 @@ final class Outlet {
         end(watcher, "etcdserver: the events of a revision are too large for a response without fragments");
     }
 
-    /** Ends a watch that was overtaken by a compaction. */
+    /** Ends a watch whose next revision has been compacted. */
     void endCompacted(Watcher watcher, long compactRevision) {
         responses.compacted(watcher.stream(), watcher.id(), compactRevision);
         watchers.remove(watcher);
     }
 
-    /** Ends a watch that cannot go on. */
+    /** Ends a watch with an error. */
     void end(Watcher watcher, String reason) {
         responses.broken(watcher.stream(), watcher.id(), store.revision(), reason);
         watchers.remove(watcher);

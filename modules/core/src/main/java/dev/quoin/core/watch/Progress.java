@@ -8,11 +8,13 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Tells how far watches are: idle ones now and then, and all of a stream when asked. What is told is only what the hub
- * has seen and every watch concerned has been sent, so that progress never overtakes events. Used by the hub.
+ * Sends progress notifications: periodically to idle watches, and to a whole stream on request.
+ *
+ * <p>Invariant: a reported revision has been seen by the hub, and all events up to it have been sent to every watch
+ * concerned. Otherwise a client that resumes from that revision would miss events. Used by the hub.
  */
 final class Progress {
-    /** Intervals differ by up to this part, so that streams opened together do not all speak at once. */
+    /** Intervals vary by up to 1/JITTER, so that streams opened together are not all notified at once. */
     private static final int JITTER = 10;
 
     private final Agent agent;
@@ -33,14 +35,15 @@ final class Progress {
     }
 
     /**
-     * A client asks. One answer serves all questions that wait; as with etcd there is none where nothing is watched.
+     * Registers a progress request. One response serves all pending ones. As in etcd, a stream without watches gets no
+     * response.
      */
     void ask(WatchStream stream) {
         stream.progressWantedAt = store.revision();
         asking.add(stream);
     }
 
-    /** Answers those who asked and whose watches are up to date by now. */
+    /** Responds to the pending progress requests of streams whose watches are now up to date. */
     void turn() {
         if (!asking.isEmpty()) {
             asking.removeIf(this::isAnswered);
@@ -58,7 +61,7 @@ final class Progress {
         return true;
     }
 
-    /** Begins to tell a stream's idle watches, unless it is done already. */
+    /** Starts the periodic notifications for a stream, unless they are already running. */
     void start(WatchStream stream) {
         if (stream.progressTimer == null) {
             schedule(stream, interval.toNanos() + random.nextLong(interval.toNanos() / JITTER));

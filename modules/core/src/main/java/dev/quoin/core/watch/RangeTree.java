@@ -6,9 +6,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ranges of keys with their watches, found by a key that lies in them. A treap (C. Aragon and R. Seidel, "Randomized
- * search trees") in the order of the ranges' beginnings, where each node knows the greatest end below it. Used by the
- * hub.
+ * An interval tree that finds the watched ranges that contain a key. It is a treap (C. Aragon and R. Seidel,
+ * "Randomized search trees") ordered by range start, in which each node stores the greatest end in its subtree. Used by
+ * the hub.
  */
 final class RangeTree {
     private @Nullable Node root;
@@ -20,7 +20,7 @@ final class RangeTree {
         private final WatcherList watchers = new WatcherList();
         private @Nullable Node left;
         private @Nullable Node right;
-        /** The greatest end in this subtree; null for no end at all. */
+        /** The greatest end in this subtree, or null if unbounded. */
         private byte @Nullable [] reach;
 
         private Node(KeyRange range, int priority) {
@@ -45,7 +45,7 @@ final class RangeTree {
         }
     }
 
-    /** The list of a range's watches, which is to get one. */
+    /** Returns the watcher list of a range, creating it if needed. The caller must add a watch to it. */
     WatcherList listOf(KeyRange range) {
         Node node = find(range);
         if (node == null) {
@@ -160,9 +160,7 @@ final class RangeTree {
         return Arrays.compareUnsigned(a, b);
     }
 
-    /**
-     * Spreads a counter over all numbers (the finaliser of MurmurHash3), so that priorities look random and yet repeat.
-     */
+    /** Hashes a counter with the MurmurHash3 finalizer, so that priorities look random but are deterministic. */
     private static int mix(int number) {
         int h = number * 0x9E3779B9;
         h = (h ^ (h >>> 16)) * 0x85EBCA6B;

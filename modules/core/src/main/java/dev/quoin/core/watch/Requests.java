@@ -8,7 +8,7 @@ import dev.quoin.protocol.rpc.WatchRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Serves what clients ask for, with etcd's answers. Used by the hub. */
+/** Serves the create, cancel and progress requests of watch streams, with etcd's responses. Used by the hub. */
 final class Requests {
     private static final byte[] SMALLEST_KEY = {0};
 
@@ -49,7 +49,7 @@ final class Requests {
             case CANCEL_REQUEST -> cancel(stream, request.getCancelRequest().getWatchId());
             case PROGRESS_REQUEST -> progress.ask(stream);
             case REQUESTUNION_NOT_SET -> {
-                // A request that a later version of the protocol may have; the stream goes on.
+                // Ignore a request type from a newer protocol version, and keep the stream open.
             }
         }
     }

@@ -5,9 +5,9 @@ import dev.quoin.core.wire.WireBuffer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Writes all responses but those with events. Used by the hub. */
+/** Encodes and sends all watch responses except those with events. Used by the hub. */
 final class Responses {
-    /** Stands for no watch, or for all of a stream. */
+    /** The watch ID that means no watch, or all watches of a stream. */
     static final long NO_WATCH = -1;
 
     private static final int HEADER = 1;
@@ -20,7 +20,7 @@ final class Responses {
 
     private final ResponseHeaders headers;
     private final WireBuffer scratch = new WireBuffer(128);
-    /** The header written last: all watches that are told of a revision get the same. */
+    /** The last encoded header, which all responses for the same revision and term share. */
     private WireBuffer header;
 
     private long headerRevision;
@@ -36,26 +36,23 @@ final class Responses {
         send(stream, begin(revision, id).bool(CREATED, true));
     }
 
-    /** A watch that was asked for does not come to be. */
+    /** Rejects a create request. */
     void refused(WatchStream stream, long revision, String reason) {
         WireBuffer response = begin(revision, NO_WATCH).bool(CREATED, true).bool(CANCELED, true);
         send(stream, reason(response, reason));
     }
 
-    /** A watch ends because its client wants so. */
+    /** Confirms a client's cancel request. */
     void canceled(WatchStream stream, long id, long revision) {
         send(stream, begin(revision, id).bool(CANCELED, true));
     }
 
-    /** A watch ends because it cannot go on. */
+    /** Cancels a watch because of an error. */
     void broken(WatchStream stream, long id, long revision, String reason) {
         send(stream, reason(begin(revision, id).bool(CANCELED, true), reason));
     }
 
-    /**
-     * A watch ends because what it should be told next is compacted; etcd tells no revision in this header, and no
-     * reason.
-     */
+    /** Cancels a watch whose next revision is compacted. As in etcd, the response has no header revision or reason. */
     void compacted(WatchStream stream, long id, long compactRevision) {
         send(stream, begin(0, id).bool(CANCELED, true).varint(COMPACT_REVISION, compactRevision));
     }
@@ -64,7 +61,7 @@ final class Responses {
         send(stream, begin(revision, id));
     }
 
-    /** What stands before the events of a response; valid until the next call of any method. */
+    /** Returns the fields that precede the events of a response. Valid until the next call of any method. */
     WireBuffer beforeEvents(long id, long revision, boolean fragment) {
         return begin(revision, id).bool(FRAGMENT, fragment);
     }

@@ -4,8 +4,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recent revisions without gaps, as many as the limits allow. Few stay while no watch is behind: what lives for a
- * second is what java's collector has the most work with. Used by the hub.
+ * A bounded ring buffer of the most recent revisions, without gaps. It keeps few while no watch is behind, because
+ * objects that live for about a second are the most expensive for the garbage collector. Used by the hub.
  */
 final class Ring {
     private static final int FIRST_CAPACITY = 64;
@@ -13,7 +13,7 @@ final class Ring {
     private final int maxRevisions;
     private final long maxBytes;
     private final long idleBytes;
-    /** A revision lies at its number modulo the length, which is a power of two. */
+    /** Indexed by revision modulo the length, which is a power of two. */
     private @Nullable SharedRevision[] slots = new SharedRevision[FIRST_CAPACITY];
 
     private int size;
@@ -21,8 +21,10 @@ final class Ring {
     private long last;
 
     /**
-     * @param maxBytes how much stays while a watch is behind, and may want it
-     * @param idleBytes how much stays otherwise, for watches that begin a little in the past
+     * Creates an empty ring.
+     *
+     * @param maxBytes the size limit while a watch is behind
+     * @param idleBytes the size limit otherwise, which serves watches that start in the recent past
      */
     Ring(int maxRevisions, long maxBytes, long idleBytes) {
         this.maxRevisions = maxRevisions;
@@ -30,22 +32,22 @@ final class Ring {
         this.idleBytes = idleBytes;
     }
 
-    /** The revision that is the last one, also when it is not held. */
+    /** Returns the last revision seen, even if the ring no longer holds it. */
     long last() {
         return last;
     }
 
-    /** The first revision held; the one after the last where none is. */
+    /** Returns the first revision in the ring, or {@code last() + 1} if it is empty. */
     long first() {
         return last + 1 - size;
     }
 
-    /** A revision that is held. */
+    /** Returns a revision, which must be in the ring. */
     SharedRevision get(long revision) {
         return Objects.requireNonNull(slots[slot(revision)]);
     }
 
-    /** Forgets all; the next revision to come is the one after this. */
+    /** Empties the ring. The next revision to be added is {@code newLast + 1}. */
     void restart(long newLast) {
         slots = new SharedRevision[FIRST_CAPACITY];
         size = 0;
@@ -65,9 +67,9 @@ final class Ring {
     }
 
     /**
-     * Gives up the oldest revisions until the rest is within the limits.
+     * Evicts the oldest revisions until the ring is within its limits.
      *
-     * @param wanted whether a watch is behind
+     * @param wanted whether any watch is behind
      */
     void trim(boolean wanted) {
         long limit = wanted ? maxBytes : idleBytes;

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The events of one turn that lie in one range, in order. Used by the hub, again and again for other ranges. */
+/** The events of one turn within one range, in order. The hub reuses instances for other ranges. */
 final class Selection {
     private static final int FIRST_CAPACITY = 8;
-    /** A larger one is not kept for the next turn. */
+    /** A selection that has grown beyond this capacity is not reused. */
     private static final int KEPT_CAPACITY = 64;
-    /** Watches that want the same come one after the other, mostly. */
+    /** The number of cached deliveries. A few suffice, because watches with equal options are usually adjacent. */
     private static final int KNOWN_DELIVERIES = 4;
 
     private @Nullable SharedRevision[] revisions = new SharedRevision[FIRST_CAPACITY];
@@ -29,9 +29,9 @@ final class Selection {
     }
 
     /**
-     * What a watch of the range wants: the same for all that stand at the same place and chose the same.
+     * Returns the events for a watch of this range. Watches with the same position and options share the result.
      *
-     * @return null when it wants nothing
+     * @return null if there are no events for the watch
      */
     @Nullable
     Delivery of(Watcher watcher) {
@@ -50,7 +50,7 @@ final class Selection {
         return delivery.size() == 0 ? null : delivery;
     }
 
-    /** The place of the first event at a revision or later. */
+    /** Returns the index of the first event at or after a revision. */
     private int firstFrom(long revision) {
         int low = 0;
         int high = size;
@@ -79,7 +79,7 @@ final class Selection {
         return new Delivery(from, options, wanted, places, count);
     }
 
-    /** Forgets all; false when it is too large to be used again. */
+    /** Empties the selection, and returns false if it is too large to reuse. */
     boolean clear() {
         Arrays.fill(revisions, 0, size, null);
         size = 0;

@@ -3,15 +3,12 @@ package dev.quoin.core.watch;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What the watches of a turn's revisions may want, range by range: all that watch the same range share it. Used by the
- * hub.
- */
+/** Groups the events of a turn by watched range. All watches of a range share one selection. Used by the hub. */
 final class Selections {
     private static final int KEPT = 1024;
 
     private final List<WatcherList> touched = new ArrayList<>();
-    /** Used again, so that a turn allocates little. */
+    /** A pool of selections, so that a turn allocates little. */
     private final List<Selection> spare = new ArrayList<>();
 
     void add(WatcherList list, SharedRevision revision, int event) {
@@ -24,12 +21,11 @@ final class Selections {
         selection.add(revision, event);
     }
 
-    /** The ranges with events, in the order of their first ones. */
+    /** Returns the ranges that have events, in the order of their first event. */
     List<WatcherList> touched() {
         return touched;
     }
 
-    /** Forgets all. */
     void clear() {
         for (WatcherList list : touched) {
             Selection selection = list.selection;

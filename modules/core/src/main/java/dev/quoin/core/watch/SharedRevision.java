@@ -7,9 +7,7 @@ import dev.quoin.core.wire.WireBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The events of a revision, each encoded when the first watch wants it and then shared by all that do. Used by the hub.
- */
+/** The events of a revision. Each is encoded on first use and then shared by all watches. Used by the hub. */
 final class SharedRevision {
     private static final int EVENTS = 11;
     private static final int TYPE = 1;
@@ -30,7 +28,7 @@ final class SharedRevision {
         footprint = footprint(source);
     }
 
-    /** The bytes a revision holds in memory, about, with its events encoded once. */
+    /** Returns the approximate heap size of a revision, with each event encoded once. */
     static long footprint(RevisionEvents source) {
         long bytes = 64;
         for (Event event : source.events()) {
@@ -51,7 +49,7 @@ final class SharedRevision {
         return footprint;
     }
 
-    /** An event as a field of a response, tag included. */
+    /** Returns an event encoded as a field of a response, including the tag. */
     byte[] encoded(int index, boolean previous) {
         Event event = events.get(index);
         byte[] before = previous ? event.previous() : null;
@@ -83,7 +81,7 @@ final class SharedRevision {
     }
 
     /**
-     * Returns the length of what {@link #encode} would return.
+     * Returns the length of the result of {@link #encode}.
      *
      * @param previousLength the length of the previous version, or -1 for none
      */

@@ -20,17 +20,20 @@ import java.util.function.Consumer;
 import org.jctools.queues.MpscLinkedQueue;
 
 /**
- * Serves {@code /etcdserverpb.Watch/Watch}. What is applied and what streams ask for is handed to the agent
- * {@code watch}, which owns all watches; the agent {@code watch-log} reads the past for those that are behind. Events
- * of a watch come in the order of revisions, each once, none left out, and those of a revision together; a stream that
- * takes them slowly slows nobody else, and nothing is kept for it but where it stands.
+ * Serves {@code /etcdserverpb.Watch/Watch}.
+ *
+ * <p>Applied revisions and client requests are handed to the {@code watch} agent, which owns all watches. The
+ * {@code watch-log} agent reads past revisions for watches that are behind.
+ *
+ * <p>A watch receives its events in revision order, exactly once and without gaps, and the events of one revision
+ * together. A slow stream does not delay others, and the hub keeps only its position.
  */
 public final class WatchHub implements AutoCloseable {
-    /** The wake-up is the only task; nothing else needs room. */
+    /** A small inbox suffices, because the wake-up is the only task. */
     private static final int INBOX = 4;
-    /** After so many streams others get their turn. */
+    /** The maximum number of streams served per turn, so that the hub's other work is not starved. */
     private static final int STREAMS_A_TURN = 1024;
-    /** While no watch is behind, the ring keeps this part of the bytes that it may hold: a sixteenth. */
+    /** While no watch is behind, the ring keeps 1/16 of its byte limit. */
     private static final int IDLE_SHARE = 16;
 
     private final WatchLimits limits;
@@ -46,13 +49,16 @@ public final class WatchHub implements AutoCloseable {
     private final Agent logAgent;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final AtomicInteger open = new AtomicInteger();
-    /** Streams with news; each is here once at most, so their number bounds it. */
+    /** Streams that need attention. Each is queued at most once, so the number of streams bounds the queue. */
     private final MpscLinkedQueue<WatchStream> signals = new MpscLinkedQueue<>();
-    /** Who wants to see the streams; each has a call under way, which bounds them. */
+    /** Pending requests to inspect the streams. Each belongs to an open call, which bounds the queue. */
     private final MpscLinkedQueue<Consumer<Collection<WatchStream>>> viewers = new MpscLinkedQueue<>();
 
     private volatile boolean closed;
-    /** The agent has ended. A stream that is opened now finds this set, or is found by the last look at the signals. */
+    /**
+     * True once the agent has stopped. A stream that opens concurrently either sees this flag or is found by the final
+     * pass over the signals, so no stream is left open.
+     */
     private volatile boolean terminated;
 
     private volatile WatchStats stats = new WatchStats(0, 0, 0, 0);
@@ -78,9 +84,9 @@ public final class WatchHub implements AutoCloseable {
     }
 
     /**
-     * Takes the revisions of a batch, after its commit and before the next one's. One thread at a time, the apply
-     * thread; never blocks, and costs next to nothing while nobody watches. What finds no room here is read from the
-     * log later.
+     * Publishes the revisions of a batch, after its commit and before the next one. Apply thread only. Never blocks,
+     * and costs almost nothing while there are no watches. Revisions that do not fit in the feed are read from the
+     * revision log later.
      */
     public void published(List<RevisionEvents> revisions) {
         if (feed.offer(revisions)) {
@@ -88,23 +94,23 @@ public final class WatchHub implements AutoCloseable {
         }
     }
 
-    /** Says that the store's content was replaced and what lies between was not published; any thread. */
+    /** Signals that the store's content was replaced, so that some revisions were never published. Thread-safe. */
     public void storeReplaced() {
         feed.lose();
         wake();
     }
 
-    /** The handler of the method, to be offered as bidirectional stream. */
+    /** Returns the handler to register as a bidirectional stream. */
     public StreamHandler handler() {
         return this::open;
     }
 
-    /** Figures as of the hub's last turn. */
+    /** Returns the statistics as of the hub's last turn. */
     public WatchStats stats() {
         return stats;
     }
 
-    /** Shows all streams in the hub's next turn, on its thread; any thread may ask. */
+    /** Passes all streams to {@code viewer} on the hub's thread, in its next turn. Thread-safe. */
     void show(Consumer<Collection<WatchStream>> viewer) {
         viewers.add(viewer);
         wake();
@@ -131,10 +137,10 @@ public final class WatchHub implements AutoCloseable {
         wake();
     }
 
-    /** Makes the hub take a turn soon; any thread. */
+    /** Schedules a turn of the hub. Thread-safe. */
     private void wake() {
         if (!woken.get() && woken.compareAndSet(false, true)) {
-            // Where there is no room a batch of tasks is about to end, and that leads to a turn as well.
+            // If the inbox is full, a batch of tasks is about to end, which also triggers a turn.
             agent.offer(this::turn);
         }
     }
@@ -220,7 +226,7 @@ public final class WatchHub implements AutoCloseable {
         open.decrementAndGet();
     }
 
-    /** Ends all streams in a way that makes clients look for another member, and then the agents. */
+    /** Ends all streams with a status that makes clients try another member, and then stops the agents. */
     @Override
     public void close() {
         closed = true;

@@ -3,22 +3,22 @@ package dev.quoin.core.watch;
 import java.time.Duration;
 
 /**
- * The bounds of the watch part.
+ * The limits of the watch service.
  *
- * @param progressInterval how often an idle watch that asked for it is told how far it is; etcd's shortest is 100 ms
- * @param maxStreams streams at a time; further ones are refused
- * @param maxWatchesPerStream watches of a stream; further ones are refused
- * @param maxWatches watches of all streams; further ones are refused
- * @param fragmentBytes from this size on a response is split for watches that allow it
- * @param responseBytes about how much a response collects when it could hold several revisions
- * @param maxResponseBytes the largest response; a watch with a revision that is larger and may not be split ends
- * @param ringRevisions how many recent revisions stay in memory
- * @param ringBytes about how many bytes these may take
- * @param catchUpRevisions how many revisions a turn of catching up covers at most
- * @param catchUpBytes after how many bytes of events such a turn ends
- * @param catchUpWatches how many watches share such a turn at most
- * @param feedBatches how many applied batches may wait for the hub
- * @param feedBytes about how many bytes these may take
+ * @param progressInterval the interval between progress notifications for an idle watch; at least 100 ms, as in etcd
+ * @param maxStreams the maximum number of open streams; further ones are refused
+ * @param maxWatchesPerStream the maximum number of watches per stream; further ones are refused
+ * @param maxWatches the maximum number of watches on all streams; further ones are refused
+ * @param fragmentBytes the size at which a response is split for watches that allow fragments
+ * @param responseBytes the target size of a response that holds several revisions
+ * @param maxResponseBytes the maximum response size; a larger revision that cannot be split cancels the watch
+ * @param ringRevisions the maximum number of recent revisions in memory
+ * @param ringBytes the approximate size limit of those revisions
+ * @param catchUpRevisions the maximum number of revisions per catch-up turn
+ * @param catchUpBytes the size of events at which a catch-up turn ends
+ * @param catchUpWatches the maximum number of watches that share a catch-up turn
+ * @param feedBatches the maximum number of applied batches queued for the hub
+ * @param feedBytes the approximate size limit of those batches
  */
 public record WatchLimits(
         Duration progressInterval,
@@ -35,7 +35,7 @@ public record WatchLimits(
         int catchUpWatches,
         int feedBatches,
         long feedBytes) {
-    /** What etcd adds to the largest request before it splits a response. */
+    /** The margin that etcd adds to the maximum request size to get the fragment size. */
     private static final int FRAGMENT_OVERHEAD = 512 << 10;
 
     /** The limit of a gRPC message, less some space for framing. */
@@ -43,7 +43,7 @@ public record WatchLimits(
 
     private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
 
-    /** Checks and completes. */
+    /** Validates the limits, and raises the progress interval to its minimum. */
     public WatchLimits {
         if (progressInterval.compareTo(SHORTEST_INTERVAL) < 0) {
             progressInterval = SHORTEST_INTERVAL;
@@ -63,12 +63,12 @@ public record WatchLimits(
         positive(feedBytes, "feedBytes");
     }
 
-    /** What suits a server whose largest request has this many bytes. */
+    /** Returns the default limits for a maximum request size. */
     public static WatchLimits forRequestsUpTo(int maxRequestBytes) {
         return of(maxRequestBytes, WatchOptions.DEFAULT.heapBytes());
     }
 
-    /** The same, with what events may take on the heap. */
+    /** Returns the limits for a maximum request size and a heap budget for events. */
     public static WatchLimits of(int maxRequestBytes, long heapBytes) {
         // Every slow watcher may keep a response of its own.
         int responseBytes = (int) Math.clamp(heapBytes / 48, 64 << 10, 1 << 20);
@@ -89,7 +89,7 @@ public record WatchLimits(
                 heapBytes - heapBytes / 3);
     }
 
-    /** These limits with another interval, raised to the shortest where it is shorter. */
+    /** Returns a copy with another progress interval, which is raised to the minimum if needed. */
     public WatchLimits withProgressInterval(Duration interval) {
         return new WatchLimits(
                 interval,

@@ -1,11 +1,11 @@
 package dev.quoin.core.watch;
 
 /**
- * Figures of the watch part.
+ * Statistics of the watch service.
  *
- * @param streams open streams
- * @param watches watches on them
- * @param slowWatches those that have not been told of everything yet
- * @param eventsSent events sent since the start, each counted once for every watch that got it
+ * @param streams the number of open streams
+ * @param watches the number of watches on them
+ * @param slowWatches the number of watches that are behind
+ * @param eventsSent the number of events sent since startup, counted once per receiving watch
  */
 public record WatchStats(int streams, int watches, int slowWatches, long eventsSent) {}

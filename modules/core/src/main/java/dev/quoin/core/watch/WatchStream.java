@@ -15,12 +15,12 @@ import org.jctools.queues.SpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream. The event loop puts requests and news of the connection here and tells the hub; everything else is the
- * hub's. A client is allowed a few requests ahead of what it takes of the answers, so that nothing has to grow. As with
- * etcd, a client that sends no more still gets its events.
+ * One watch stream. The event loop records requests and connection events here and signals the hub, which owns all
+ * other state. A client may send only a few requests ahead of the responses that it reads, which bounds memory. As in
+ * etcd, a client that half-closes the stream still receives events.
  */
 final class WatchStream implements CallListener {
-    /** How many requests may wait. */
+    /** The maximum number of queued requests. */
     static final int CREDIT = 16;
 
     private final Call call;
@@ -30,21 +30,21 @@ final class WatchStream implements CallListener {
     private volatile boolean gone;
     private volatile @Nullable String failure;
 
-    /** The watches by id. The hub's, like everything below. */
+    /** The watches by ID. The hub owns this field and all following ones. */
     final Map<Long, Watcher> watchers = new HashMap<>();
-    /** Watches that wait until the stream takes more. */
+    /** Watches that wait for the stream to become writable. */
     final ArrayDeque<Watcher> parked = new ArrayDeque<>();
 
     boolean ended;
     /** True while a large revision is being sent. No other response may be sent meanwhile. */
     boolean isReserved;
-    /** How many watches are not live. */
+    /** The number of watches that are not live. */
     int behind;
     /** No live watch has a higher {@link Watcher#horizon} than this. */
     long horizon;
-    /** The watch with the highest one may have ended. */
+    /** True if the watch with the highest horizon may have ended. */
     boolean horizonStale;
-    /** How many watches want to be told of progress while they are idle. */
+    /** The number of watches that requested progress notifications. */
     int progressWatches;
 
     Agent.@Nullable Timer progressTimer;
@@ -88,7 +88,7 @@ final class WatchStream implements CallListener {
         }
     }
 
-    /** Lets the client send, and makes the stream known to the hub. */
+    /** Grants the client its initial credit, and registers the stream with the hub. */
     void start() {
         call.request(CREDIT);
         signal();
@@ -98,7 +98,7 @@ final class WatchStream implements CallListener {
         return call;
     }
 
-    /** From now on a signal comes again. */
+    /** Clears the pending signal, so that the next event signals the hub again. */
     void takeSignal() {
         signalled.set(false);
     }
@@ -113,7 +113,7 @@ final class WatchStream implements CallListener {
         signal();
     }
 
-    /** Why the stream cannot go on, or null. */
+    /** Returns the reason why the stream failed, or null. */
     @Nullable
     String failure() {
         return failure;
@@ -131,7 +131,7 @@ final class WatchStream implements CallListener {
         return request;
     }
 
-    /** Lets the client send as many requests as were served, once it takes the answers. */
+    /** Grants the client credit for the requests served, provided that the stream is writable. */
     void grant() {
         if (owed > 0 && canSend()) {
             call.request(owed);
@@ -139,7 +139,7 @@ final class WatchStream implements CallListener {
         }
     }
 
-    /** An id that no watch of this stream has. */
+    /** Returns a watch ID that is unused on this stream. */
     long newId() {
         while (watchers.containsKey(nextId)) {
             nextId++;
@@ -147,9 +147,7 @@ final class WatchStream implements CallListener {
         return nextId++;
     }
 
-    /**
-     * Whether progress can be told at a revision: every watch has been told of all before it, and none begins later.
-     */
+    /** Returns true if progress may be reported at a revision: no watch is behind, and none starts later. */
     boolean isInSync(long revision) {
         if (behind > 0) {
             return false;

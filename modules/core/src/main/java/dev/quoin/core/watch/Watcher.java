@@ -5,15 +5,15 @@ import org.jspecify.annotations.Nullable;
 
 /** One watch of a stream. Used by the hub, which owns the fields that are not final. */
 final class Watcher {
-    /** Where a watch stands. */
+    /** The delivery state of a watch. */
     enum State {
-        /** Has been told of everything, and is told of what comes. */
+        /** Is up to date, and receives new events as they are applied. */
         LIVE,
         /** Is behind and waits for its turn to catch up. */
         QUEUED,
-        /** Is behind and waits for its stream to take more. */
+        /** Is behind and waits for its stream to become writable. */
         PARKED,
-        /** Is behind, and its past is being read. */
+        /** Is behind, and its missed revisions are being read. */
         CATCHING_UP,
         /** Is behind, and is being sent a revision that is too large for memory. */
         AT_LARGE_REVISION,
@@ -27,28 +27,26 @@ final class Watcher {
     private final Options options;
 
     State state = State.LIVE;
-    /**
-     * It has been told of everything before this revision; while it is live also of everything that the hub has seen.
-     */
+    /** All events before this revision have been sent. A live watch also has all events that the hub has seen. */
     long next;
-    /** The revision that it asked to start at, or 0. */
+    /** The requested start revision, or 0. */
     long start;
-    /** Those with the same range. */
+    /** The watches with the same range. */
     WatcherList peers = WatcherList.NONE;
-    /** Where it stands among them. */
+    /** The index in {@link #peers}. */
     int place;
-    /** An idle interval has passed; an event takes this back. */
+    /** True if no event was sent during the current progress interval. */
     boolean progressDue = true;
-    /** The turn of catching up that it takes part in. */
+    /** The catch-up batch that this watch is in, or null. */
     @Nullable
     CatchUpBatch batch;
-    /** What a client chooses when it creates a watch. */
+    /** The options from the client's create request. */
     record Options(boolean noPut, boolean noDelete, boolean previous, boolean progress, boolean fragment) {
         boolean wants(boolean deletion) {
             return deletion ? !noDelete : !noPut;
         }
 
-        /** Whether other options lead to the same events in the same form. */
+        /** Returns true if the other options select the same events in the same encoding. */
         boolean selectsAs(Options other) {
             return noPut == other.noPut && noDelete == other.noDelete && previous == other.previous;
         }
@@ -77,9 +75,7 @@ final class Watcher {
         return options;
     }
 
-    /**
-     * The revision that the hub must have seen before progress can be told without going back or ahead of the start.
-     */
+    /** Returns the lowest revision at which progress can be reported without going backwards or preceding the start. */
     long horizon() {
         return Math.max(start, next - 1);
     }

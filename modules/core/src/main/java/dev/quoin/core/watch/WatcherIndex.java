@@ -4,13 +4,13 @@ import dev.quoin.core.store.KeyRange;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Finds the watches that a key concerns: those of single keys by hash, those of ranges by a tree. Used by the hub. */
+/** Finds the watches that match a key: single keys in a hash map, and ranges in an interval tree. Used by the hub. */
 final class WatcherIndex {
     private final Map<KeyProbe, WatcherList> keys = new HashMap<>();
     private final RangeTree ranges = new RangeTree();
     private final KeyProbe probe = new KeyProbe();
 
-    /** Takes the watches that were looked for. */
+    /** Receives the matching watches. */
     @FunctionalInterface
     interface Visitor {
         void visit(WatcherList watchers);
@@ -39,7 +39,7 @@ final class WatcherIndex {
         }
     }
 
-    /** Shows all watches that a key concerns. */
+    /** Visits all watches that match a key. */
     void find(byte[] key, Visitor visitor) {
         WatcherList list = keys.get(probe.pointAt(key));
         if (list != null) {

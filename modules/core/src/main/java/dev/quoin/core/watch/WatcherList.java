@@ -4,14 +4,14 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The watches of one range; removing takes the same time however many there are. Used by the hub. */
+/** The watches of one range, with constant-time removal. Used by the hub. */
 final class WatcherList {
-    /** Of a watch that is in no list yet. */
+    /** The placeholder for a watch that is not in a list yet. */
     static final WatcherList NONE = new WatcherList();
 
     private @Nullable Watcher[] items = new Watcher[1];
     private int size;
-    /** The events of the present turn in this range. */
+    /** The events of the current turn in this range. */
     @Nullable
     Selection selection;
 

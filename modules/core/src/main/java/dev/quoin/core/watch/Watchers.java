@@ -4,7 +4,7 @@ import dev.quoin.core.store.Store;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** All streams and their watches. While there is no watch, nothing is asked of the apply thread. Used by the hub. */
+/** All streams and their watches. While there are no watches, the feed is closed. Used by the hub. */
 final class Watchers {
     private final Store store;
     private final Feed feed;
@@ -32,7 +32,7 @@ final class Watchers {
         return count;
     }
 
-    /** How many are not live. */
+    /** Returns the number of watches that are not live. */
     int slow() {
         return slow;
     }
@@ -44,7 +44,8 @@ final class Watchers {
      */
     long add(Watcher watcher, long start) {
         if (count++ == 0) {
-            // In this order: what is committed after the feed was opened comes through it, all before is up to here.
+            // Order matters: later commits arrive through the open feed, and the revision read next covers all earlier
+            // ones.
             feed.open();
             ring.restart(store.revision());
         }
@@ -77,7 +78,7 @@ final class Watchers {
         }
     }
 
-    /** The watch has not been told of everything. */
+    /** Marks a watch as behind. */
     void setBehind(Watcher watcher, Watcher.State state) {
         if (watcher.state == Watcher.State.LIVE) {
             watcher.stream().behind++;
@@ -86,7 +87,7 @@ final class Watchers {
         watcher.state = state;
     }
 
-    /** The watch has been told of everything that the hub has seen. */
+    /** Marks a watch as having received all events that the hub has seen. */
     void setLive(Watcher watcher) {
         if (watcher.state != Watcher.State.LIVE) {
             watcher.stream().behind--;

@@ -1,6 +1,6 @@
 /**
- * Watches: who wants to know what, and how it reaches them. One agent, the hub, owns all state; transports and the
- * apply thread only hand over to it, and a second agent reads the past for watchers that are behind.
+ * The watch service. One agent, the hub, owns all state. Transports and the apply thread only hand work to it, and a
+ * second agent reads past revisions for watches that are behind.
  */
 @NullMarked
 package dev.quoin.core.watch;

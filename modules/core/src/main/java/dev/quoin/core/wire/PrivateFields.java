@@ -9,35 +9,36 @@ import com.google.protobuf.UnknownFieldSet.Field;
 import java.util.List;
 
 /**
- * Fields that Quoin adds to messages of etcd, which skips what it does not know. They stand in no {@code .proto} file,
- * because clients would see them in JSON and by reflection. This is their register; a message has one at most.
+ * Reads and writes the fields that Quoin adds to etcd's messages. etcd skips them as unknown fields. They are not in
+ * any {@code .proto} file, because clients would see them in JSON and through reflection. A message has at most one,
+ * and this is the complete list:
  *
  * <ul>
- *   <li>{@code ClusterMemberAttrSetRequest}, fixed64: the life of the member's data directory
- *   <li>{@code ClusterVersionSetRequest}, varint: the rules that the state machine takes up
- *   <li>{@code AlarmRequest}, varint: there when a member raises the alarm by itself
- *   <li>{@code Member}, varint: how many learners the cluster may have
- *   <li>{@code MemberPromoteRequest}, text: the token of the client, for a leader that is an etcd
- *   <li>{@code RequestHeader}, bytes: the mark of a request that is traced
+ *   <li>{@code ClusterMemberAttrSetRequest}, fixed64: the member's data directory ID
+ *   <li>{@code ClusterVersionSetRequest}, varint: the rules that the state machine adopts
+ *   <li>{@code AlarmRequest}, varint: present if a member raised the alarm automatically
+ *   <li>{@code Member}, varint: the maximum number of learners in the cluster
+ *   <li>{@code MemberPromoteRequest}, string: the client's token, for a leader that runs etcd
+ *   <li>{@code RequestHeader}, bytes: the trace mark of a traced request
  * </ul>
  */
 public final class PrivateFields {
-    /** The number of all of them. */
+    /** The field number of every private field. */
     public static final int NUMBER = 1000;
 
     private PrivateFields() {}
 
-    /** Puts a varint into a message. */
+    /** Sets the private field to a varint. */
     public static <B extends Message.Builder> B varint(B message, long value) {
         return put(message, Field.newBuilder().addVarint(value));
     }
 
-    /** Puts a number of fixed size into a message. */
+    /** Sets the private field to a fixed64. */
     public static <B extends Message.Builder> B fixed64(B message, long value) {
         return put(message, Field.newBuilder().addFixed64(value));
     }
 
-    /** Puts a text into a message. */
+    /** Sets the private field to a string. */
     public static <B extends Message.Builder> B text(B message, String value) {
         return put(message, Field.newBuilder().addLengthDelimited(ByteString.copyFrom(value, UTF_8)));
     }
@@ -48,28 +49,28 @@ public final class PrivateFields {
         return message;
     }
 
-    /** Returns true when a message has its field. */
+    /** Returns true if a message has the private field. */
     public static boolean isIn(Message message) {
         return message.getUnknownFields().hasField(NUMBER);
     }
 
-    /** The varint in a message, or what stands for none. */
+    /** Returns the private varint field, or {@code none} if it is absent. */
     public static long varint(Message message, long none) {
         return last(message.getUnknownFields().getField(NUMBER).getVarintList(), none);
     }
 
-    /** The number of fixed size in a message, or what stands for none. */
+    /** Returns the private fixed64 field, or {@code none} if it is absent. */
     public static long fixed64(Message message, long none) {
         return last(message.getUnknownFields().getField(NUMBER).getFixed64List(), none);
     }
 
-    /** The text in a message, empty for none. */
+    /** Returns the private string field, or an empty string if it is absent. */
     public static String text(Message message) {
         return last(message.getUnknownFields().getField(NUMBER).getLengthDelimitedList(), ByteString.EMPTY)
                 .toStringUtf8();
     }
 
-    /** Where a field is there several times, protobuf takes the last. */
+    /** Returns the last value, as protobuf does if a field occurs several times. */
     private static <T> T last(List<T> values, T none) {
         return values.isEmpty() ? none : values.getLast();
     }

@@ -2,7 +2,7 @@ package dev.quoin.core.wire;
 
 import java.nio.ByteBuffer;
 
-/** The protobuf wire format's numbers: tags, varints and their sizes. */
+/** Primitives of the protobuf wire format: tags, varints and their sizes. */
 public final class Wire {
     /** The wire type of integers, booleans and enums. */
     public static final int VARINT = 0;
@@ -12,32 +12,32 @@ public final class Wire {
     public static final int LENGTH = 2;
     /** The wire type of 32-bit fixed fields. */
     public static final int FIXED32 = 5;
-    /** The longest varint. */
+    /** The maximum size of a varint, in bytes. */
     public static final int MAX_VARINT = 10;
 
     private Wire() {}
 
-    /** The tag of a field. */
+    /** Returns the tag of a field. */
     public static int tag(int field, int wireType) {
         return field << 3 | wireType;
     }
 
-    /** How many bytes a varint takes. */
+    /** Returns the size of a varint in bytes. */
     public static int varintSize(long value) {
         return (Long.SIZE + 6 - Long.numberOfLeadingZeros(value | 1)) / 7;
     }
 
-    /** How many bytes a varint field takes that proto3 omits when 0. */
+    /** Returns the size of a varint field, which is 0 for the value 0 because proto3 omits it. */
     public static int varintFieldSize(int field, long value) {
         return value == 0 ? 0 : varintSize(tag(field, VARINT)) + varintSize(value);
     }
 
-    /** How many bytes a length-delimited field takes. */
+    /** Returns the size of a length-delimited field. */
     public static int lengthFieldSize(int field, int length) {
         return varintSize(tag(field, LENGTH)) + varintSize(length) + length;
     }
 
-    /** Writes a varint and returns the position behind it. */
+    /** Writes a varint and returns the position after it. */
     public static int putVarint(byte[] target, int at, long value) {
         long rest = value;
         int i = at;

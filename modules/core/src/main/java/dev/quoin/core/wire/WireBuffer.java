@@ -3,30 +3,27 @@ package dev.quoin.core.wire;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** A growing byte array that writes protobuf fields. Used by one thread; may be cleared and used again. */
+/** A growable byte array for encoding protobuf fields. Used by one thread, which may clear and reuse it. */
 public final class WireBuffer {
     private byte[] bytes;
     private int size;
 
-    /** With room for some bytes. */
+    /** Creates a buffer with an initial capacity. */
     public WireBuffer(int capacity) {
         bytes = new byte[Math.max(16, capacity)];
     }
 
-    /** How many bytes are written. */
+    /** Returns the number of bytes written. */
     public int size() {
         return size;
     }
 
-    /** Forgets what was written. */
+    /** Discards the content. */
     public void clear() {
         size = 0;
     }
 
-    /**
-     * What is written, without a copy where it fills the capacity that was asked for; nothing may be written
-     * afterwards.
-     */
+    /** Returns the content, without a copy if it fills the array exactly. Nothing may be written afterwards. */
     public byte[] finish() {
         return size == bytes.length ? bytes : toByteArray();
     }
@@ -36,12 +33,12 @@ public final class WireBuffer {
         return ByteBuffer.wrap(bytes, 0, size);
     }
 
-    /** A copy of what is written. */
+    /** Returns a copy of the content. */
     public byte[] toByteArray() {
         return Arrays.copyOf(bytes, size);
     }
 
-    /** Copies what is written to a buffer. */
+    /** Copies the content to a buffer. */
     public void writeTo(ByteBuffer target) {
         target.put(bytes, 0, size);
     }
@@ -72,22 +69,22 @@ public final class WireBuffer {
         return this;
     }
 
-    /** Writes a message field, also when it is empty. */
+    /** Writes a message field, even if it is empty. */
     public WireBuffer message(int field, byte[] source, int from, int length) {
         return begin(field, length).append(source, from, length);
     }
 
-    /** Writes a message field, also when it is empty. */
+    /** Writes a message field, even if it is empty. */
     public WireBuffer message(int field, byte[] source) {
         return message(field, source, 0, source.length);
     }
 
-    /** Writes a message field from another buffer, also when it is empty. */
+    /** Writes a message field from another buffer, even if it is empty. */
     public WireBuffer message(int field, WireBuffer source) {
         return message(field, source.bytes, 0, source.size);
     }
 
-    /** Appends bytes as they are. */
+    /** Appends raw bytes. */
     public WireBuffer append(byte[] source, int from, int length) {
         ensure(length);
         System.arraycopy(source, from, bytes, size, length);
@@ -95,7 +92,7 @@ public final class WireBuffer {
         return this;
     }
 
-    /** Appends a varint as it is. */
+    /** Appends a varint without a tag. */
     public void raw(long value) {
         ensure(Wire.varintSize(value));
         size = Wire.putVarint(bytes, size, value);

@@ -1,10 +1,9 @@
 package dev.quoin.core.wire;
 
-/** Bytes are not the protobuf message they should be. */
+/** Thrown if bytes are not a valid protobuf message. */
 public final class WireException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** With what is wrong. */
     public WireException(String message) {
         super(message);
     }

@@ -3,9 +3,8 @@ package dev.quoin.core.wire;
 import java.nio.ByteBuffer;
 
 /**
- * Walks over the fields of an encoded message without copying. Used like a cursor: {@link #next} moves to a field, then
- * one of the reading methods takes its value, or nothing does and it is skipped. One reader may be used again and again
- * by its thread.
+ * A zero-copy cursor over the fields of an encoded message. {@link #next} moves to a field, whose value the caller may
+ * read or ignore. One thread may reuse a reader for many messages.
  */
 public final class WireReader {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -35,7 +34,7 @@ public final class WireReader {
      * Moves to the next field.
      *
      * @return false at the end
-     * @throws WireException when the bytes are no protobuf message
+     * @throws WireException if the message is malformed
      */
     public boolean next() {
         if (at == limit) {
@@ -92,42 +91,42 @@ public final class WireReader {
         throw new WireException("varint too long");
     }
 
-    /** The number of the present field. */
+    /** Returns the number of the current field. */
     public int field() {
         return field;
     }
 
-    /** The value of a varint field. */
+    /** Returns the value of a varint field. */
     public long number() {
         require(Wire.VARINT);
         return number;
     }
 
-    /** The value of a bool field. */
+    /** Returns the value of a bool field. */
     public boolean bool() {
         return number() != 0;
     }
 
-    /** Where the content of a length-delimited field begins in the buffer. */
+    /** Returns the start offset of the content of a length-delimited field. */
     public int from() {
         require(Wire.LENGTH);
         return at - length;
     }
 
-    /** Where it ends. */
+    /** Returns the end offset of the content of a length-delimited field. */
     public int to() {
         require(Wire.LENGTH);
         return at;
     }
 
-    /** A copy of the content of a length-delimited field. */
+    /** Returns a copy of the content of a length-delimited field. */
     public byte[] bytes() {
         byte[] copy = new byte[length];
         source.get(from(), copy);
         return copy;
     }
 
-    /** Where the next field begins. */
+    /** Returns the offset of the next field. */
     public int position() {
         return at;
     }

@@ -1,4 +1,4 @@
-/** The protobuf wire format: what hot paths write and read without message objects, and fields of our own. */
+/** The protobuf wire format: encoding and decoding without message objects on hot paths, and Quoin's private fields. */
 @NullMarked
 package dev.quoin.core.wire;
 

@@ -9,12 +9,12 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** No second has more ends than can be revoked in it, whatever order leases come in, and none comes to end early. */
+/** Expiries never exceed the revocation rate, in whatever order leases arrive, and no lease expires early. */
 class EndSpreadTest {
     private final EndSpread spread = new EndSpread();
 
     @Test
-    void fewLeasesKeepTheirEnds() {
+    void fewLeasesKeepTheirExpiry() {
         for (int i = 0; i < EndSpread.FEW; i++) {
             assertThat(spread.place(7 * Pace.SECOND)).isEqualTo(7 * Pace.SECOND);
         }
@@ -22,7 +22,7 @@ class EndSpreadTest {
     }
 
     @Test
-    void aMillionThatEndTogetherEndOneAfterTheOther() {
+    void spreadsMillionSimultaneousExpiries() {
         int leases = 1_000_000;
         List<Long> ends = new ArrayList<>();
         for (int i = 0; i < leases; i++) {
@@ -34,7 +34,7 @@ class EndSpreadTest {
     }
 
     @Test
-    void anyEndsAreSpreadAndNoneIsEarlier() {
+    void spreadsRandomExpiriesWithoutAdvancingAny() {
         Random random = new Random(1);
         List<Long> ends = new ArrayList<>();
         for (int i = 0; i < 100_000; i++) {

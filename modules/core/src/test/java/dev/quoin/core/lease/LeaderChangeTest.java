@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The time of leases across elections: what was noted of it counts, and many leases hold nobody up. */
+/** Tests lease timing across elections: checkpoints are honored, and many leases do not block requests. */
 class LeaderChangeTest {
     private static final long HOUR = 3600;
     private static final int MANY = 200_000;
@@ -34,21 +34,21 @@ class LeaderChangeTest {
     private LeaseWrites writes = new LeaseWrites(leader, 1);
 
     @Test
-    void whatIsLeftSurvivesAnElection() {
+    void remainingTtlSurvivesElection() {
         leader.leading(true);
         grant(7, HOUR);
         run(1000);
         assertThat(leader.secondsLeft(7)).isBetween(HOUR - 1001, HOUR - 999);
         elect();
-        // Noted five minutes apart, so at most so much begins anew.
+        // Checkpoints are 5 minutes apart, so the lease gains at most that much.
         assertThat(leader.secondsLeft(7)).isBetween(HOUR - 901, HOUR - 899);
         run(HOUR - 900 + 2);
         assertThat(log.revoked).containsExactly(7L);
     }
 
-    /** Other threads look between the moment at which an end is carried out and the one at which it is in the store. */
+    /** Other threads can query the lease after its revocation is applied but before it is committed. */
     @Test
-    void anEndThatIsBeingCommittedGivesNoTimeBack() {
+    void uncommittedRevocationDoesNotRestoreTtl() {
         leader.leading(true);
         grant(7, 2);
         run(2);
@@ -65,7 +65,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void aRenewalThatComesTooLateIsAnsweredOnceTheLeaseIsGone() {
+    void lateRenewalCompletesAfterRevocation() {
         leader.leading(true);
         grant(7, 2);
         log.refusal = EtcdError.CORRUPT;
@@ -79,7 +79,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void aRenewalThatComesTooLateDoesNotWaitForAnOldLeader() {
+    void lateRenewalCompletesWhenLeadershipIsLost() {
         leader.leading(true);
         grant(7, 2);
         log.refusal = EtcdError.CORRUPT;
@@ -90,7 +90,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void aRenewalTakesTheNoteBackBeforeItIsAnswered() {
+    void renewalClearsCheckpointBeforeResponding() {
         leader.leading(true);
         grant(7, HOUR);
         run(400);
@@ -105,7 +105,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void withoutANoteARenewalIsAnsweredAtOnce() {
+    void renewalWithoutCheckpointCompletesImmediately() {
         leader.leading(true);
         grant(7, HOUR);
         run(100);
@@ -115,7 +115,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void aNoteThatCannotBeTakenBackFailsTheRenewalAndChangesNothing() {
+    void failureToClearCheckpointFailsRenewalAndKeepsTtl() {
         leader.leading(true);
         grant(7, HOUR);
         run(400);
@@ -129,7 +129,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void noteThatMayHaveBeenTakenIsTakenBackToo() {
+    void renewalClearsCheckpointWithUnknownOutcome() {
         leader.leading(true);
         grant(7, HOUR);
         log.refusal = EtcdError.TIMEOUT;
@@ -143,7 +143,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void shortLeasesAndRenewedOnesAreNotNoted() {
+    void shortLeasesAreNotCheckpointed() {
         leader.leading(true);
         grant(7, Checkpoints.INTERVAL_SECONDS);
         run(Checkpoints.INTERVAL_SECONDS + 5);
@@ -152,7 +152,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void aFollowerNotesAndEndsNothing() {
+    void followerNeitherCheckpointsNorRevokes() {
         grant(7, HOUR);
         run(2 * HOUR);
         assertThat(log.notes).isZero();
@@ -160,7 +160,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void aNewLeaderAnswersForAnyLeaseBeforeItHasTakenThemAllOver() {
+    void newLeaderServesAnyLeaseDuringTakeOver() {
         grantMany();
         leader.leading(true);
         // Nothing of the take-over has run yet.
@@ -172,7 +172,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void manyLeasesAreNotedAFewThousandAtATime() {
+    void checkpointsManyLeasesInBoundedBatches() {
         grantMany();
         leader.leading(true);
         run(Checkpoints.INTERVAL_SECONDS);
@@ -185,7 +185,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void leadershipThatComesAndGoesLeavesOneClock() {
+    void flappingLeadershipRevokesLeaseOnce() {
         grant(7, 10);
         for (int i = 0; i < 4; i++) {
             leader.leading(true);
@@ -251,7 +251,7 @@ class LeaderChangeTest {
                 provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL)));
     }
 
-    /** Applies what is proposed a little later, or refuses it. */
+    /** Applies proposals after a short delay, or refuses them. */
     private final class Log implements LeaseProposals {
         private static final long DELAY = 10_000_000L;
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * How a new leader takes a million leases over: in steps of bounded work, between which writes are served, and without
- * ending them all at once.
+ * A new leader takes over 1 million leases in bounded steps, serves writes in between, and does not expire them all at
+ * once.
  */
 class TakeOverTest {
     private static final int MANY = 1_000_000;
@@ -42,7 +42,7 @@ class TakeOverTest {
     }
 
     @Test
-    void writesAreServedBetweenTheStepsOfTakingAMillionOver() {
+    void servesWritesBetweenTakeOverSteps() {
         grant(MANY, TTL);
         List<Integer> writtenAt = new ArrayList<>();
         Agent apply = host.startAgent("apply", 64, () -> {});
@@ -53,7 +53,7 @@ class TakeOverTest {
                 .runUntil(
                         "all taken over",
                         () -> {
-                            // After each task of any thread: what one step takes over, or the one lease of a write.
+                            // Runs after every task, which adds at most one step's leases or one granted lease.
                             assertThat(lessor.count() - before[0]).isBetween(0, PrimaryLessor.LEASES_A_STEP);
                             before[0] = lessor.count();
                             return lessor.count() >= MANY;
@@ -63,7 +63,7 @@ class TakeOverTest {
     }
 
     @Test
-    void aMillionThatWouldEndTogetherAreRevokedAFewHundredASecond() {
+    void limitsRevocationRateAfterTakeOver() {
         grant(MANY, TTL);
         lessor.leading(true);
         host.simulation().runFor(Duration.ofSeconds(TTL));
@@ -78,13 +78,13 @@ class TakeOverTest {
     }
 
     @Test
-    void whatIsTakenOverLivesAnElectionTimeoutLonger() {
+    void takeOverExtendsLeasesByElectionTimeout() {
         grant(1, TTL);
         lessor.leading(true);
         host.simulation().runFor(Duration.ofSeconds(TTL));
         assertThat(lessor.secondsLeft(1)).isEqualTo(1);
         assertThat(revocations.count).isZero();
-        // What this leader grants itself does not.
+        // A lease that this leader grants gets no extension.
         apply(txn -> writes.grant(txn, 2, TTL));
         assertThat(lessor.secondsLeft(2)).isEqualTo(TTL);
         host.simulation().runFor(Duration.ofSeconds(2));
@@ -92,7 +92,7 @@ class TakeOverTest {
     }
 
     @Test
-    void whatWasRenewedDoesNotEndWithTheOthers() {
+    void renewedLeasesOutliveOriginalExpiry() {
         int leases = 20_000;
         grant(leases, TTL);
         lessor.leading(true);
@@ -110,7 +110,7 @@ class TakeOverTest {
     }
 
     @Test
-    void aLeaseThatIsGrantedWhileLeadershipBeginsIsNotForgotten() {
+    void expiresLeaseGrantedDuringTakeOver() {
         StoreTxn txn = store.begin();
         writes.grant(txn, 1, TTL);
         txn.endRequest();
@@ -123,7 +123,7 @@ class TakeOverTest {
         assertThat(revocations.count).isEqualTo(1);
     }
 
-    /** Grants one lease after the other, as the apply thread does between other things. */
+    /** Grants leases one at a time on the apply thread, interleaved with the take-over. */
     private void write(Agent apply, List<Integer> writtenAt) {
         apply.schedule(0, () -> {
             if (lessor.count() < MANY) {
@@ -156,7 +156,7 @@ class TakeOverTest {
                 provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL)));
     }
 
-    /** Revokes at once, and counts. */
+    /** Applies revocations immediately, and counts them. */
     private final class Revocations implements LeaseProposals {
         private int count;
 

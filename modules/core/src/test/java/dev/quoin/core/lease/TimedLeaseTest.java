@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.core.lease.TimedLease.Renewal;
 import org.junit.jupiter.api.Test;
 
-/** Renewals by threads that were held up between their look at the clock and the renewal. */
+/** Tests renewals by threads that were delayed after reading the clock. */
 class TimedLeaseTest {
     private static final long TTL = 2;
     private static final long END = 1000 * Pace.SECOND;
@@ -13,20 +13,20 @@ class TimedLeaseTest {
     private final TimedLease lease = new TimedLease(new LeaseTable.Row(7, TTL, 0), END);
 
     @Test
-    void oneThatIsBeingRevokedIsNotRenewedByAnEarlierLookAtTheClock() {
+    void staleClockReadingCannotRenewExpiredLease() {
         assertThat(lease.end(END)).isTrue();
         assertThat(lease.renew(END - 1)).isEqualTo(Renewal.TOO_LATE);
         assertThat(lease.endsAt()).isEqualTo(END);
     }
 
     @Test
-    void oneThatWasRenewedInTimeIsNotRevokedByALaterLook() {
+    void leaseRenewedInTimeDoesNotExpire() {
         assertThat(lease.renew(END - 1)).isEqualTo(Renewal.DONE);
         assertThat(lease.end(END)).isFalse();
     }
 
     @Test
-    void oneThatIsRevokedWhileItsNoteIsTakenBackStaysSo() {
+    void leaseThatExpiresWhileClearingCheckpointStaysExpired() {
         TimedLease noted = new TimedLease(new LeaseTable.Row(7, TTL, 1), END);
         assertThat(noted.renew(END - 1)).isEqualTo(Renewal.NOTE_IN_THE_WAY);
         assertThat(noted.end(END)).isTrue();

@@ -9,13 +9,13 @@ import dev.quoin.protocol.internal.RequestHeader;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-/** The log carries who asked where etcd carries it. */
+/** The log stores the caller in the same fields as etcd. */
 class EnvelopeTest {
     private static final int PUT = InternalRaftRequest.PUT_FIELD_NUMBER;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     @Test
-    void theHeaderIsEtcds() throws Exception {
+    void headerMatchesEtcdEncoding() throws Exception {
         Caller caller = Caller.of("Zoë", 300);
         byte[] wrapped = Envelope.wrap(0x1234_0000_0000_0042L, Proposal.of(caller, PUT, NOTHING));
         assertThat(InternalRaftRequest.parseFrom(wrapped).getHeader())
@@ -30,7 +30,7 @@ class EnvelopeTest {
     }
 
     @Test
-    void nobodyTakesNoRoom() {
+    void anonymousCallerAddsNoBytes() {
         ByteBuffer request = ByteBuffer.wrap("content".getBytes(UTF_8));
         byte[] wrapped = Envelope.wrap(5, Proposal.of(Caller.ANONYMOUS, PUT, request));
         assertThat(wrapped).hasSize(2 + 1 + 2 + 1 + 1 + 7);

@@ -12,7 +12,7 @@ class LeaderlessTest {
     private final Leaderless leaderless = new Leaderless(pending::contains, 10);
 
     @Test
-    void givesAllBackInTheirOrderAndOnce() {
+    void returnsAllCommandsOnceInOrder() {
         leaderless.add(1, new byte[3]);
         leaderless.add(2, new byte[4]);
         assertThat(leaderless.takeAll()).extracting(Leaderless.Command::id).containsExactly(1L, 2L);
@@ -20,7 +20,7 @@ class LeaderlessTest {
     }
 
     @Test
-    void takesNoMoreThanItsBoundUntilTheOldestAreGivenUp() {
+    void refusesCommandsAboveLimitUntilOldestExpire() {
         assertThat(leaderless.add(1, new byte[6])).isTrue();
         assertThat(leaderless.add(2, new byte[6])).isFalse();
         pending.remove(1L);

@@ -15,7 +15,7 @@ class PendingRequestsTest {
     private final List<@Nullable EtcdError> lost = new ArrayList<>();
 
     @Test
-    void whatAnEarlierLeaderWasToldIsGivenUpOnceAnotherHasBegun() {
+    void newTermFailsRequestsSentToEarlierLeader() {
         pending.leaderFound(1);
         long applied = add();
         long old = add();
@@ -29,7 +29,7 @@ class PendingRequestsTest {
     }
 
     @Test
-    void aTermThatAnotherHasOvertakenGivesUpNothing() {
+    void supersededTermFailsNoRequests() {
         pending.leaderFound(1);
         add();
         pending.leaderFound(2);
@@ -40,7 +40,7 @@ class PendingRequestsTest {
     }
 
     @Test
-    void whatWaitedForALeaderIsNotGivenUpWithWhatAnEarlierOneWasTold() {
+    void renewedRequestSurvivesNewTerm() {
         pending.leaderFound(1);
         long waiting = add();
         pending.leaderFound(2);
@@ -53,7 +53,7 @@ class PendingRequestsTest {
     }
 
     @Test
-    void whatIsPastItsTimeIsGivenUpHoweverManyCameBetween() {
+    void expiresOldRequestAfterManyLaterOnes() {
         long patient = pending.add(outcome -> lost.add(outcome.error()), 100, 0);
         pending.expire(1);
         for (int i = 0; i < 50; i++) {
@@ -69,7 +69,7 @@ class PendingRequestsTest {
     }
 
     @Test
-    void eachIsGivenUpInItsOwnTime() {
+    void expiresEachRequestAtItsOwnDeadline() {
         for (long deadline : new long[] {30, 10, 20}) {
             pending.add(outcome -> lost.add(outcome.error()), deadline, 0);
             pending.expire(1);

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** A read begins once the store holds all that it must see, and never waits for ever. */
+/** A read starts once the store has applied its read index, and never waits forever. */
 class ConfirmedReadsTest {
     private final List<String> events = new ArrayList<>();
 
@@ -31,7 +31,7 @@ class ConfirmedReadsTest {
     }
 
     @Test
-    void readsAreGivenUpWhenTheirTimeIsUp() {
+    void readsExpireAfterDeadline() {
         ConfirmedReads reads = new ConfirmedReads(0);
         reads.add(1, List.of(read("a", 10), read("b", 20)));
         List<WaitingRead> late = new ArrayList<>();
@@ -43,7 +43,7 @@ class ConfirmedReadsTest {
     }
 
     @Test
-    void whoeverWaitsAtTheEndIsRefused() {
+    void closeFailsWaitingAndLaterReads() {
         ConfirmedReads reads = new ConfirmedReads(0);
         reads.add(1, List.of(read("a", 0)));
         reads.close();
@@ -52,7 +52,7 @@ class ConfirmedReadsTest {
     }
 
     @Test
-    void noReadIsForgottenWhileAnotherThreadApplies() throws InterruptedException {
+    void noReadIsLostDuringConcurrentApply() throws InterruptedException {
         int rounds = 100_000;
         ConfirmedReads reads = new ConfirmedReads(0);
         AtomicInteger round = new AtomicInteger();

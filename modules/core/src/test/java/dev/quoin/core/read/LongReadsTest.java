@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Reads too long for an event loop share the threads for them. */
+/** Tests how reads that are too long for an event loop share the reader threads. */
 class LongReadsTest {
     private static final int KEYS = 20_000;
 
@@ -43,11 +43,11 @@ class LongReadsTest {
             new RangeTimes(host, Duration.ofSeconds(1)),
             new HeapBudget(1 << 20));
     private final List<Integer> answered = new ArrayList<>();
-    /** What the event loop does when it is through with a request. */
+    /** The tasks that the event loop runs after the current request. */
     private final List<Runnable> afterwards = new ArrayList<>();
 
     @Test
-    void aShortOneIsAnsweredBeforeALongOneThatCameFirst() {
+    void shortRangeOvertakesEarlierLongRange() {
         serve(KEYS);
         serve(5000);
         host.simulation().runUntilIdle();
@@ -55,7 +55,7 @@ class LongReadsTest {
     }
 
     @Test
-    void othersWaitUntilTheyBegin() {
+    void readsCountAsWaitingUntilTheyStart() {
         assertThat(readers.othersWait()).isFalse();
         List<Boolean> seen = new ArrayList<>();
         readers.offer(() -> seen.add(readers.othersWait()));
@@ -66,7 +66,7 @@ class LongReadsTest {
     }
 
     @Test
-    void whoIsTurnedAwayDoesNotWait() {
+    void refusedReadDoesNotCountAsWaiting() {
         int accepted = 0;
         while (readers.offer(() -> {})) {
             accepted++;
@@ -100,7 +100,7 @@ class LongReadsTest {
         return store;
     }
 
-    /** Notes how many keys came. */
+    /** Records the number of keys in each response. */
     private final class Answered extends MemoryCall {
         Answered() {
             super(EtcdMethods.KV_RANGE.path(), afterwards::add);
@@ -127,7 +127,7 @@ class LongReadsTest {
 
         @Override
         public void request(int messages) {
-            // The one request is there.
+            // The only request has already been delivered.
         }
 
         @Override

@@ -33,7 +33,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Where memory is short, a long answer is the same, and comes in pieces as the client takes them. */
+/** When memory is low, a long response has the same content, but arrives in chunks as the client consumes them. */
 class MeasuredRangeTest {
     private static final int KEYS = 6_000;
     private static final int VALUE_BYTES = 300;
@@ -50,7 +50,7 @@ class MeasuredRangeTest {
             new HeapBudget(1 << 20));
 
     @Test
-    void theAnswerIsTheSame() throws InvalidProtocolBufferException {
+    void chunkedResponseEqualsBufferedResponse() throws InvalidProtocolBufferException {
         for (RangeRequest request : List.of(
                 everything().build(),
                 everything().setKeysOnly(true).build(),
@@ -66,7 +66,7 @@ class MeasuredRangeTest {
     }
 
     @Test
-    void aClientThatTakesNothingMoreGetsNothingMore() {
+    void pausesWhileClientDoesNotRead() {
         Client client = new Client(true);
         client.patience = 3;
         serve(client, everything().build());
@@ -79,9 +79,9 @@ class MeasuredRangeTest {
         assertThat(client.bytes.size()).isEqualTo(client.announced);
     }
 
-    /** So the transport takes back what it lent for the answer, and the call is counted. */
+    /** Closing the call frees the transport's buffers and counts the call. */
     @Test
-    void theCallOfAClientThatGivesUpIsEnded() {
+    void closesCallAfterClientCancels() {
         Client client = new Client(true);
         client.patience = 3;
         serve(client, everything().build());
@@ -92,7 +92,7 @@ class MeasuredRangeTest {
     }
 
     @Test
-    void whatMustBePutInOrderFirstIsRefusedWhereThereIsNoRoom() {
+    void refusesSortedRangeAboveHeapBudget() {
         RangeRequest request = everything()
                 .setSortTarget(SortTarget.MOD)
                 .setSortOrder(SortOrder.DESCEND)
@@ -144,7 +144,7 @@ class MeasuredRangeTest {
         private final boolean memoryIsShort;
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private int announced;
-        /** So many pieces are taken. */
+        /** The number of chunks that the client still accepts. */
         private int patience = Integer.MAX_VALUE;
 
         private boolean cancelled;
@@ -189,7 +189,7 @@ class MeasuredRangeTest {
 
         @Override
         public void request(int messages) {
-            // The one request is there.
+            // The only request has already been delivered.
         }
 
         @Override

@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What goes out comes in again, in pieces of any size; what was damaged on the way is refused. */
+/** A snapshot survives a round trip in chunks of any size, and a corrupt one is rejected. */
 class RowReaderTest {
     @TempDir
     private Path folder;
@@ -61,7 +61,7 @@ class RowReaderTest {
     }
 
     @Test
-    void rowsComeThroughWhateverTheSizeOfThePieces() throws IOException {
+    void readsRowsFromChunksOfAnySize() throws IOException {
         byte[] bytes = snapshot();
         for (int size = 1; size <= bytes.length; size++) {
             assertThat(read(bytes, size)).containsExactly("head [1] 2", "head [4, 5] 0", "count [0] 8");
@@ -69,7 +69,7 @@ class RowReaderTest {
     }
 
     @Test
-    void everyChangedByteIsNoticed() throws IOException {
+    void detectsEveryCorruptedByte() throws IOException {
         byte[] bytes = snapshot();
         for (int i = 0; i < bytes.length; i++) {
             byte[] damaged = bytes.clone();
@@ -79,7 +79,7 @@ class RowReaderTest {
     }
 
     @Test
-    void everyEarlyEndIsNoticed() throws IOException {
+    void detectsEveryTruncation() throws IOException {
         byte[] bytes = snapshot();
         for (int length = 0; length < bytes.length; length++) {
             byte[] cut = java.util.Arrays.copyOf(bytes, length);

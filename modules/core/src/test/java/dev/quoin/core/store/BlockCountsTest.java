@@ -14,11 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Counts by blocks against counts of a set, over random keys, with blocks that are split and emptied all the time. */
+/** Compares block counts with a reference set of random keys, while blocks are constantly split and emptied. */
 class BlockCountsTest {
     private static final int MAX_KEYS = 4;
 
-    /** So few that some are known and some are not. */
+    /** Small enough to produce both cache hits and misses. */
     private final KnownBlocks known = new KnownBlocks(20);
 
     @TempDir
@@ -26,7 +26,7 @@ class BlockCountsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void countsAreThoseOfTheKeys(long seed) {
+    void countsMatchReferenceSet(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         TreeSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
         MemoryBackendProvider provider = new MemoryBackendProvider();

@@ -46,7 +46,7 @@ class KeyCountTest {
         return store;
     }
 
-    /** Leaves what earlier releases left: one key is counted in the wrong block, and the counts are not verified. */
+    /** Simulates an earlier release's data: one key is counted in the wrong block, and the counts are not verified. */
     private void skewCounts() {
         try (WriteTxn txn = backend.begin()) {
             try (Cursor blocks = txn.cursor(Tables.COUNT, null, null)) {

@@ -6,9 +6,9 @@ import dev.quoin.testkit.storage.NameTests;
 import org.junit.jupiter.api.Test;
 
 class TablesTest {
-    /** The kit does not know the core, and has a copy of the list. */
+    /** The test kit does not depend on the core, so it has its own copy of the list. */
     @Test
-    void backendsAreTestedWithTheTablesOfANode() {
+    void testKitUsesSameTablesAsNode() {
         assertThat(NameTests.OF_A_NODE).isEqualTo(Tables.ALL);
     }
 }

@@ -16,8 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower's log in virtual time: it holds numbers only, commits what is put elsewhere, and applies as fast as it is
- * told to.
+ * A follower's log in virtual time. It tracks only indexes, commits the leader's writes, and applies them at a
+ * configurable rate.
  */
 final class BehindLog implements ConsensusNode {
     private static final Duration ROUND_TRIP = Duration.ofMillis(1);
@@ -26,7 +26,7 @@ final class BehindLog implements ConsensusNode {
     private final List<Barrier> confirmed = new ArrayList<>();
     private long leaderId = 1;
     private long committed;
-    /** What the leader has told of it. */
+    /** The commit index that this follower has learned from the leader. */
     private long known;
 
     private long applied;
@@ -48,7 +48,7 @@ final class BehindLog implements ConsensusNode {
         refusal = why;
     }
 
-    /** Returns the index of the last one. */
+    /** Commits entries on the leader, and returns the index of the last one. */
     long put(long entries) {
         return committed += entries;
     }
@@ -72,7 +72,7 @@ final class BehindLog implements ConsensusNode {
         applyEvery(ROUND_TRIP, Long.MAX_VALUE >> 1);
     }
 
-    /** A snapshot takes the place of everything, and the log goes on behind it. */
+    /** Installs a snapshot at an index, after which the log continues. */
     void install(long index) {
         known = index;
         applyUpTo(index);

@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A member that was away is told to have caught up only when clients that come now are served. */
+/** A restarted member is reported as caught up only when it can serve new clients. */
 class CatchingUpTest {
     private static final long ELECTION = Duration.ofSeconds(1).toNanos();
 
-    /** What the engine allows before it refuses proposals. */
+    /** The apply backlog above which the engine refuses proposals. */
     private static final long MAX_GAP = 5000;
 
     private final SimHost host = SimHost.alone(1);
@@ -29,7 +29,7 @@ class CatchingUpTest {
             new CatchingUp(log, reads, agent, host.clock(), ELECTION, () -> gaps.add(log.gap()));
 
     @Test
-    void oneThatIsUpToDateHasCaughtUpWithTheFirstAnswer() {
+    void upToDateMemberCatchesUpAfterFirstBarrier() {
         log.put(10);
         log.applyAtOnce();
         run(Duration.ofMillis(50));
@@ -38,10 +38,10 @@ class CatchingUpTest {
     }
 
     @Test
-    void whatWasPutWhileASnapshotWasOnItsWayIsAppliedFirst() {
+    void waitsForEntriesCommittedDuringSnapshotTransfer() {
         log.put(10);
         look();
-        // The snapshot takes ten seconds, and is newer than the barrier that was asked first.
+        // The snapshot takes 10 seconds, and is newer than the first barrier.
         host.simulation().runFor(Duration.ofMillis(500));
         long snapshot = log.put(1000);
         log.putEvery(Duration.ofMillis(1), 1);
@@ -58,7 +58,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void whoCannotKeepUpHasNotCaughtUp() {
+    void memberWithGrowingBacklogNeverCatchesUp() {
         log.put(5000);
         log.putEvery(Duration.ofMillis(1), 2);
         log.applyEvery(Duration.ofMillis(1), 1);
@@ -67,7 +67,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void aQuestionThatFailsIsAskedAgain() {
+    void retriesFailedBarrier() {
         log.refuse(new ClusterException(Reason.TIMEOUT, "no answer"));
         run(Duration.ofMillis(50));
         assertThat(gaps).isEmpty();
@@ -77,13 +77,13 @@ class CatchingUpTest {
     }
 
     @Test
-    void nothingIsAskedWithoutALeader() {
+    void startsNoBarrierWithoutLeader() {
         log.leaderId(0);
         run(Duration.ofSeconds(1));
         assertThat(log.barriers()).isZero();
     }
 
-    /** As the upkeep does: looks every two milliseconds. */
+    /** Polls every 2 ms, as {@link Upkeep} does. */
     private void run(Duration span) {
         for (long i = 0; i < span.toMillis(); i += 2) {
             look();

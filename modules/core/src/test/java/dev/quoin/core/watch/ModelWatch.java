@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 
-/** What a watch must be told: from the history of all events, and checked response by response. */
+/** The model of one watch. It checks each response against the history of all events. */
 final class ModelWatch {
     private final NavigableMap<Long, List<Event>> history;
     private final WatchCreateRequest request;
     private final KeyRange range;
     private final List<Event> unfinished = new ArrayList<>();
     private long next;
-    /** It has been told that it is complete up to here. */
+    /** The revision up to which the server has reported this watch as complete. */
     private long told;
 
     private boolean created;
@@ -82,7 +82,7 @@ final class ModelWatch {
         }
     }
 
-    /** Everything up to the revision has come. */
+    /** Checks that all events up to a progress revision have arrived. */
     void takeProgress(long revision) {
         assertThat(inFragments).isFalse();
         assertThat(revision).as("progress does not go back").isGreaterThanOrEqualTo(told);
@@ -112,7 +112,10 @@ final class ModelWatch {
                 .isEmpty();
     }
 
-    /** What an event at a compacted revision replaced is gone for those who read it from the log. */
+    /**
+     * Tolerates missing previous versions at or below the compacted revision, where the revision log no longer has
+     * them.
+     */
     private void forgivePrevious(List<Event> expected, long compacted) {
         for (int i = 0; i < Math.min(expected.size(), unfinished.size()); i++) {
             if (expected.get(i).getKv().getModRevision() <= compacted
@@ -122,7 +125,7 @@ final class ModelWatch {
         }
     }
 
-    /** Nothing is left to tell. */
+    /** Asserts that all expected events have arrived. */
     void assertComplete() {
         assertThat(created).isTrue();
         assertThat(inFragments).isFalse();

@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The index and the interest against a list that is searched from end to end. */
+/** Compares {@link WatcherIndex} and {@link Interest} with a linear search. */
 class RangeTreeTest {
     private final Random random = new Random(42);
     private final WatcherIndex index = new WatcherIndex();
@@ -19,7 +19,7 @@ class RangeTreeTest {
     private byte[] key() {
         byte[] key = new byte[1 + random.nextInt(2)];
         for (int i = 0; i < key.length; i++) {
-            // Bytes on both sides of the sign, and zeros.
+            // Covers zero, and bytes with and without the sign bit.
             key[i] = (byte) (random.nextInt(6) * 50);
         }
         return key;
@@ -39,7 +39,7 @@ class RangeTreeTest {
     }
 
     @Test
-    void findsExactlyThoseThatWantAKey() {
+    void findsExactlyTheWatchesMatchingKey() {
         for (int step = 0; step < 5000; step++) {
             if (random.nextInt(100) < (step < 3000 ? 60 : 40) || all.isEmpty()) {
                 Watcher added = watcher();
@@ -77,7 +77,7 @@ class RangeTreeTest {
     }
 
     @Test
-    void interestIncludesExactlyWhatAnyWants() {
+    void interestIsUnionOfWatchedRanges() {
         for (int round = 0; round < 500; round++) {
             all.clear();
             for (int i = random.nextInt(6); i >= 0; i--) {

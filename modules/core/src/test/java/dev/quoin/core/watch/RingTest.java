@@ -7,7 +7,7 @@ import dev.quoin.core.store.RevisionEvents;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What stays in memory, and what may wait on the way to the hub. */
+/** Tests the limits of the ring and the feed. */
 class RingTest {
     private static RevisionEvents revision(long number, int bytes) {
         return new RevisionEvents(number, List.of(new Event(false, new byte[1], new byte[bytes], null)));
@@ -19,7 +19,7 @@ class RingTest {
     }
 
     @Test
-    void theRingHoldsAsManyRevisionsAsItMay() {
+    void ringEnforcesRevisionLimit() {
         Ring ring = new Ring(100, 1 << 20, 1 << 10);
         ring.restart(4);
         assertThat(ring.first()).isEqualTo(5);
@@ -36,7 +36,7 @@ class RingTest {
     }
 
     @Test
-    void theRingHoldsAsManyBytesAsItMay() {
+    void ringEnforcesByteLimit() {
         Ring ring = new Ring(1000, 30_000, 1000);
         for (long number = 1; number <= 20; number++) {
             add(ring, number, 5000);
@@ -51,7 +51,7 @@ class RingTest {
     }
 
     @Test
-    void littleStaysWhileNoWatchIsBehind() {
+    void ringShrinksWhileNoWatchIsBehind() {
         Ring ring = new Ring(1000, 300_000, 30_000);
         for (long number = 1; number <= 20; number++) {
             add(ring, number, 5000);
@@ -62,7 +62,7 @@ class RingTest {
     }
 
     @Test
-    void theFeedTakesNothingWhileItIsClosed() {
+    void closedFeedAcceptsNothing() {
         Feed feed = new Feed(4, 1 << 20);
         assertThat(feed.offer(List.of(revision(2, 10)))).isFalse();
         feed.open();
@@ -74,7 +74,7 @@ class RingTest {
     }
 
     @Test
-    void theFeedHoldsAsManyBytesAsItMayAndAtLeastOneBatch() {
+    void feedEnforcesByteLimitButAcceptsOneOversizedBatch() {
         Feed feed = new Feed(1024, 25_000);
         feed.open();
         for (long number = 1; number <= 5; number++) {
@@ -91,7 +91,7 @@ class RingTest {
     }
 
     @Test
-    void theFeedHoldsAsManyBatchesAsItMay() {
+    void feedEnforcesBatchLimit() {
         Feed feed = new Feed(4, 1 << 20);
         feed.open();
         for (long number = 1; number <= 4; number++) {

@@ -16,9 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A connection in memory: what the client sends is delivered as far as it was asked for, what the server sends is
- * decoded and kept, and once more than a window of bytes waits for the client the call is not ready until the client
- * has read. Safe for any thread.
+ * An in-memory stream with flow control. Client requests are delivered as the server grants credit, and responses are
+ * decoded and kept. Once the unread bytes fill the window, the call is not ready until the client reads. Thread-safe.
  */
 final class TestCall extends MemoryCall {
     private final ArrayDeque<ByteBuffer> toServer = new ArrayDeque<>();
@@ -47,7 +46,6 @@ final class TestCall extends MemoryCall {
         return call;
     }
 
-    /** The client sends. */
     synchronized void clientSends(WatchRequest request) {
         clientSends(ByteBuffer.wrap(request.toByteArray()));
     }
@@ -64,10 +62,7 @@ final class TestCall extends MemoryCall {
         }
     }
 
-    /**
-     * From now on the call is not ready once so many bytes wait to be read; nothing is read but by
-     * {@link #clientReads}.
-     */
+    /** Limits the window to {@code bytes}. From now on, only {@link #clientReads} consumes responses. */
     synchronized void slowDown(long bytes) {
         clientReads(bytes);
     }
@@ -77,7 +72,7 @@ final class TestCall extends MemoryCall {
         clientReads(window);
     }
 
-    /** From now on everything is read at once. */
+    /** Removes the window, so that responses are consumed immediately. */
     synchronized void speedUp() {
         clientReads(Long.MAX_VALUE);
     }
@@ -104,7 +99,7 @@ final class TestCall extends MemoryCall {
         listener.onHalfClose();
     }
 
-    /** Requests that the server has not taken yet. */
+    /** Returns the number of requests that the server has not received yet. */
     synchronized int waitingRequests() {
         return toServer.size();
     }
@@ -113,14 +108,14 @@ final class TestCall extends MemoryCall {
         return mostUnread;
     }
 
-    /** The responses since this was asked last. */
+    /** Returns the responses since the last call. */
     synchronized List<WatchResponse> takeResponses() {
         List<WatchResponse> taken = List.copyOf(responses);
         responses.clear();
         return taken;
     }
 
-    /** Waits until there are some. */
+    /** Waits for at least one response, and returns all that have arrived. */
     synchronized List<WatchResponse> awaitResponses() throws InterruptedException {
         while (responses.isEmpty()) {
             assertThat(status).isNull();
@@ -160,7 +155,7 @@ final class TestCall extends MemoryCall {
         return takesLargeMessages;
     }
 
-    /** What is written by hand must be what protobuf itself would write. */
+    /** Decodes a response, and checks that the custom encoding equals protobuf's own. */
     private static WatchResponse decode(byte[] bytes) {
         try {
             WatchResponse response = WatchResponse.parseFrom(bytes);

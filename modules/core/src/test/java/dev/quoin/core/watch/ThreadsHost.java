@@ -13,11 +13,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
-/** Agents that are real threads, for what only real threads can show. Timers never come due, and there is no disk. */
+/** A host whose agents are real threads, for concurrency tests. Timers never fire, and there is no disk. */
 final class ThreadsHost implements Host {
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
-    /** What ended a task, if any did. */
+    /** Returns the first failure of a task, or null. */
     Throwable failure() {
         return failure.get();
     }

@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a client is told when it creates and cancels watches. */
+/** Tests the responses to create and cancel requests. */
 class WatchCreateTest {
     private final WatchFixture fixture = new WatchFixture();
     private final TestCall stream = fixture.stream();
@@ -48,7 +48,7 @@ class WatchCreateTest {
     }
 
     @Test
-    void aNewWatchIsToldItsIdAndThePresentRevision() {
+    void createResponseHasWatchIdAndCurrentRevision() {
         assertThat(create(key("a")))
                 .containsExactly(response(1, 0).setCreated(true).build());
         fixture.put("a", "1");
@@ -58,7 +58,7 @@ class WatchCreateTest {
     }
 
     @Test
-    void idsAreGivenInOrderAndStepOverThoseThatAreTaken() {
+    void assignsIdsInOrderAndSkipsUsedOnes() {
         assertThat(create(key("a").setWatchId(1)).getFirst().getWatchId()).isEqualTo(1);
         assertThat(create(key("b")).getFirst().getWatchId()).isEqualTo(0);
         assertThat(create(key("c")).getFirst().getWatchId()).isEqualTo(2);
@@ -67,7 +67,7 @@ class WatchCreateTest {
     }
 
     @Test
-    void anIdThatIsTakenIsRefusedUntilItsWatchEnds() {
+    void rejectsDuplicateIdUntilItsWatchEnds() {
         create(key("a").setWatchId(5));
         assertThat(create(key("b").setWatchId(5)))
                 .containsExactly(refused(1, "mvcc: duplicate watch ID provided on the WatchStream"));
@@ -79,7 +79,7 @@ class WatchCreateTest {
     }
 
     @Test
-    void idsOfOtherStreamsDoNotMatter() {
+    void idsAreScopedToStream() {
         create(key("a").setWatchId(5));
         TestCall other = fixture.stream();
         assertThat(fixture.create(other, key("a").setWatchId(5)))
@@ -87,7 +87,7 @@ class WatchCreateTest {
     }
 
     @Test
-    void aRangeThatHoldsNoKeyIsRefused() {
+    void rejectsEmptyRange() {
         WatchResponse refused = refused(1, "mvcc: watcher range is empty");
         assertThat(create(range("b", "a"))).containsExactly(refused);
         assertThat(create(range("a", "a"))).containsExactly(refused);
@@ -97,13 +97,13 @@ class WatchCreateTest {
     }
 
     @Test
-    void aNegativeStartIsRefusedAsCompacted() {
+    void rejectsNegativeStartRevisionAsCompacted() {
         assertThat(create(key("a").setStartRevision(-1)))
                 .containsExactly(refused(1, "etcdserver: mvcc: required revision has been compacted"));
     }
 
     @Test
-    void cancellingEndsAWatchAndOnlyThatOne() {
+    void cancelEndsOnlyTheNamedWatch() {
         create(key("a"));
         create(key("a"));
         stream.clientSends(cancelRequest(0));
@@ -118,7 +118,7 @@ class WatchCreateTest {
     }
 
     @Test
-    void cancellingWhatDoesNotExistIsNotAnswered() {
+    void ignoresCancelOfUnknownWatch() {
         create(key("a"));
         stream.clientSends(cancelRequest(9));
         stream.clientSends(WatchRequest.getDefaultInstance());
@@ -150,7 +150,7 @@ class WatchCreateTest {
     }
 
     @Test
-    void aStreamGoesOnWhenTheClientSendsNoMore() {
+    void streamContinuesAfterHalfClose() {
         create(key("a"));
         stream.clientHalfCloses();
         fixture.put("a", "1");
@@ -159,7 +159,7 @@ class WatchCreateTest {
     }
 
     @Test
-    void rubbishEndsTheStream() {
+    void malformedRequestEndsStream() {
         create(key("a"));
         stream.clientSends(ByteBuffer.wrap(new byte[] {(byte) 0xFF, 1, 2}));
         fixture.settle();

@@ -12,7 +12,7 @@ import dev.quoin.protocol.rpc.WatchResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which events come, in which form, together with which others. */
+/** Tests the filtering, content and grouping of events. */
 class WatchEventsTest {
     private final WatchFixture fixture = new WatchFixture();
     private final TestCall stream = fixture.stream();
@@ -35,7 +35,7 @@ class WatchEventsTest {
     }
 
     @Test
-    void theVersionBeforeComesToThoseWhoAskedForIt() {
+    void sendsPrevKvOnlyIfRequested() {
         fixture.put("a", "0");
         TestCall plain = fixture.stream();
         fixture.create(plain, key("a"));
@@ -49,7 +49,7 @@ class WatchEventsTest {
     }
 
     @Test
-    void filteredEventsDoNotCome() {
+    void omitsFilteredEvents() {
         fixture.create(stream, key("a").addFilters(FilterType.NOPUT));
         TestCall puts = fixture.stream();
         fixture.create(puts, key("a").addFilters(FilterType.NODELETE));
@@ -63,7 +63,7 @@ class WatchEventsTest {
     }
 
     @Test
-    void whatHappenedInOneRevisionComesTogetherAndInOrder() {
+    void sendsEventsOfOneRevisionTogetherAndInOrder() {
         fixture.put("c", "0");
         fixture.create(stream, everything().setPrevKv(true));
         fixture.apply(txn -> {
@@ -78,7 +78,7 @@ class WatchEventsTest {
     }
 
     @Test
-    void aBatchOfSeveralRevisionsIsOneResponseWhoseHeaderIsTheLastEventsRevision() {
+    void sendsBatchAsOneResponseAtRevisionOfLastEvent() {
         fixture.create(stream, key("a"));
         fixture.apply(txn -> {
             put(txn, "a", "1");
@@ -141,7 +141,7 @@ class WatchEventsTest {
     }
 
     @Test
-    void aPutReachesThoseWhoWatchItsKeyAmongMany() {
+    void putReachesOnlyMatchingWatchAmongMany() {
         for (int i = 0; i < 10_000; i++) {
             stream.clientSends(WatchFixture.createRequest(key("key" + i)));
         }
@@ -153,7 +153,7 @@ class WatchEventsTest {
     }
 
     @Test
-    void nothingIsPreparedWhileNobodyWatches() {
+    void hubStaysIdleWithoutWatches() {
         fixture.settle();
         assertHubSleepsThrough(() -> fixture.put("a", "1"));
         fixture.create(stream, key("a"));

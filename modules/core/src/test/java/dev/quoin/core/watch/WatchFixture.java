@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** A hub over a store in memory, on a simulated host, with somebody who writes. */
+/** A hub over an in-memory store on a simulated host, with helpers for writing. */
 final class WatchFixture {
     static final long CLUSTER = 11;
     static final long MEMBER = 22;
@@ -83,12 +83,12 @@ final class WatchFixture {
         return host.simulation();
     }
 
-    /** Lets the hub do all that it can do now. */
+    /** Runs the hub until it is idle. */
     void settle() {
         simulation().runUntilIdle();
     }
 
-    /** Commits a batch without telling the hub. */
+    /** Commits a batch without publishing it to the hub. */
     List<RevisionEvents> commit(Consumer<StoreTxn> requests) {
         List<RevisionEvents> revisions = new ArrayList<>();
         StoreTxn txn = store.begin((earlier, _) -> revisions.addAll(earlier));
@@ -98,7 +98,7 @@ final class WatchFixture {
         return revisions;
     }
 
-    /** One batch of requests; those that end themselves make revisions of their own. */
+    /** Commits and publishes a batch. Each call of {@code endRequest} in it ends a separate revision. */
     void apply(Consumer<StoreTxn> requests) {
         hub.published(commit(requests));
     }
@@ -128,14 +128,14 @@ final class WatchFixture {
         return TestCall.open(hub.handler());
     }
 
-    /** Asks for a watch on a stream, and lets the hub answer. */
+    /** Creates a watch on a stream, and returns the responses. */
     List<WatchResponse> create(TestCall stream, WatchCreateRequest.Builder request) {
         stream.clientSends(createRequest(request));
         settle();
         return stream.takeResponses();
     }
 
-    /** What has come to a stream once the hub has nothing more to do. */
+    /** Returns a stream's responses after the hub has become idle. */
     List<WatchResponse> responses(TestCall stream) {
         settle();
         return stream.takeResponses();
@@ -170,7 +170,7 @@ final class WatchFixture {
         return range("\0", "\0");
     }
 
-    /** An event in short: {@code 5 put key=value (before old)} or {@code 6 delete key}. */
+    /** Formats an event as {@code 5 put key=value (before old)} or {@code 6 delete key}. */
     static String text(Event event) {
         String key = event.getKv().getKey().toStringUtf8();
         String text = event.getKv().getModRevision()

@@ -10,7 +10,7 @@ import dev.quoin.protocol.rpc.WatchResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Large responses, in pieces and whole. */
+/** Tests large responses with and without fragmentation. */
 class WatchFragmentTest {
     private static final int FRAGMENT = 2000;
     private static final WatchLimits SMALL = new WatchLimits(
@@ -30,7 +30,7 @@ class WatchFragmentTest {
     }
 
     @Test
-    void aRevisionIsSplitWhereTheWatchAllowsIt() {
+    void splitsRevisionIfWatchAllowsFragments() {
         List<WatchResponse> responses = responsesTo(everything().setFragment(true), 20, 400);
         assertThat(responses).hasSizeGreaterThan(1);
         assertThat(responses.subList(0, responses.size() - 1)).allMatch(WatchResponse::getFragment);
@@ -64,7 +64,7 @@ class WatchFragmentTest {
     }
 
     @Test
-    void otherWatchesGetARevisionWholeHoweverLargeItIs() {
+    void sendsLargeRevisionWholeWithoutFragmentOption() {
         assertThat(responsesTo(everything(), 20, 400)).singleElement().satisfies(response -> {
             assertThat(response.getEventsList()).hasSize(20);
             assertThat(response.getFragment()).isFalse();
@@ -72,7 +72,7 @@ class WatchFragmentTest {
     }
 
     @Test
-    void severalRevisionsAreSeparatedWhereItIsEnoughForAResponse() {
+    void splitsBetweenRevisionsAtTargetResponseSize() {
         TestCall stream = fixture.stream();
         fixture.create(stream, everything());
         fixture.apply(txn -> {
@@ -92,7 +92,7 @@ class WatchFragmentTest {
     }
 
     @Test
-    void aRevisionThatNoResponseCanHoldEndsTheWatch() {
+    void revisionAboveMaxResponseSizeCancelsWatch() {
         TestCall split = fixture.stream();
         fixture.create(split, everything().setFragment(true));
         assertThat(responsesTo(everything(), 60, 400)).singleElement().satisfies(response -> {

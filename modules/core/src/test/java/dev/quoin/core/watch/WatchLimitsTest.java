@@ -13,7 +13,7 @@ import dev.quoin.protocol.rpc.WatchResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What happens at the bounds, and when the server stops. */
+/** Tests the limits on streams and watches, and server shutdown. */
 class WatchLimitsTest {
     private static final String TOO_MANY = "etcdserver: too many requests";
 
@@ -78,7 +78,7 @@ class WatchLimitsTest {
     }
 
     @Test
-    void aClientThatDoesNotReadItsAnswersMayNotGoOnAsking() {
+    void throttlesRequestsOfClientThatDoesNotRead() {
         WatchFixture fixture = new WatchFixture();
         TestCall stream = fixture.stream();
         stream.slowDown(1);
@@ -98,7 +98,7 @@ class WatchLimitsTest {
     }
 
     @Test
-    void stoppingEndsStreamsSoThatClientsGoElsewhere() {
+    void shutdownEndsStreamsWithUnavailable() {
         WatchFixture fixture = new WatchFixture();
         TestCall stream = fixture.stream();
         fixture.create(stream, key("a").setProgressNotify(true));
@@ -114,7 +114,7 @@ class WatchLimitsTest {
     }
 
     @Test
-    void aClientThatGoesAwayLeavesNothingBehind() {
+    void disconnectReleasesStreamAndWatches() {
         WatchFixture fixture = new WatchFixture();
         TestCall stream = fixture.stream();
         fixture.create(stream, key("a"));

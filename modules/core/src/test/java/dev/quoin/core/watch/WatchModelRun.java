@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** One seed: small limits of all kinds, so that every way an event can take is taken. */
+/** One seeded run. All limits are small, so that events take every delivery path. */
 final class WatchModelRun {
     private static final int STEPS = 400;
     private static final int KEYS = 12;
@@ -29,7 +29,7 @@ final class WatchModelRun {
     private final WatchFixture fixture;
     private final Compaction compaction;
     private final TreeMap<Long, List<Event>> history = new TreeMap<>();
-    /** The versions that are alive, for the model's events. */
+    /** The current versions, from which the model builds its events. */
     private final Map<String, KeyValue> alive = new HashMap<>();
 
     private final List<Client> clients = new ArrayList<>();
@@ -161,7 +161,7 @@ final class WatchModelRun {
         events.add(event.setKv(now).build());
     }
 
-    /** The apply thread may be held up between its commit and the hub; clients and the hub may act in between. */
+    /** Sometimes delays publishing, as if the apply thread stalled after its commit while clients and the hub ran. */
     private void publish(List<RevisionEvents> revisions) {
         unpublished.add(revisions);
         if (random.nextInt(3) > 0) {
@@ -280,7 +280,7 @@ final class WatchModelRun {
         }
     }
 
-    /** Everybody reads until nothing comes any more; then every watch that has not ended must have got everything. */
+    /** Drains all streams, and checks that every remaining watch has received all its events. */
     private void finish() {
         publishAll();
         clients.forEach(client -> client.call.speedUp());

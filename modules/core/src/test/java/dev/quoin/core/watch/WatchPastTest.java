@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Watches that begin in the past or in the future, fall behind, or are overtaken by a compaction. */
+/** Tests watches that start in the past or future, fall behind, or lose their next revision to a compaction. */
 class WatchPastTest {
     private static final WatchLimits SMALL = new WatchLimits(
             LIMITS.progressInterval(), 10, 100, 100, 1000, 400, 1 << 20, 8, 1 << 20, 5, 2000, 3, 4, 1 << 20);
@@ -32,7 +32,7 @@ class WatchPastTest {
         return texts;
     }
 
-    /** Puts that make these revisions. */
+    /** Puts a key until the store reaches a revision. */
     private void putThrough(int revision) {
         while (fixture.store.revision() < revision) {
             fixture.put("a", Long.toString(fixture.store.revision() + 1));
@@ -40,7 +40,7 @@ class WatchPastTest {
     }
 
     @Test
-    void aWatchBeginsWithTheRevisionItAsksFor() {
+    void watchStartsAtRequestedRevision() {
         putThrough(6);
         TestCall stream = fixture.stream();
         List<WatchResponse> responses = fixture.create(stream, key("a").setStartRevision(4));
@@ -52,7 +52,7 @@ class WatchPastTest {
     }
 
     @Test
-    void theHeaderOfAResponseAboutThePastTellsUpToWhereTheWatchIsComplete() {
+    void catchUpHeaderHasLastExaminedRevision() {
         putThrough(4);
         fixture.put("other", "1");
         TestCall stream = fixture.stream();
@@ -61,7 +61,7 @@ class WatchPastTest {
     }
 
     @Test
-    void pastEventsHaveTheFormOfPresentOnes() {
+    void pastEventsHaveSameFormAsLiveEvents() {
         fixture.apply(txn -> {
             put(txn, "b", "1");
             put(txn, "a", "1");
@@ -110,7 +110,7 @@ class WatchPastTest {
     }
 
     @Test
-    void aSlowStreamKeepsNothingWaitingAndCatchesUpFromMemoryWhenItReads() {
+    void slowStreamDelaysNoOtherAndCatchesUpFromRing() {
         TestCall slow = fixture.stream();
         TestCall fast = fixture.stream();
         fixture.create(slow, key("a"));
@@ -125,7 +125,7 @@ class WatchPastTest {
     }
 
     @Test
-    void aSlowStreamCatchesUpFromTheLogWhenMemoryDoesNotReachBackFarEnough() {
+    void slowStreamCatchesUpFromLogBeyondRing() {
         fixture = new WatchFixture(SMALL);
         TestCall slow = fixture.stream();
         fixture.create(slow, key("a"));
@@ -139,7 +139,7 @@ class WatchPastTest {
     }
 
     @Test
-    void manyWatchesOfASlowStreamFillItsWindowNoFurtherThanOne() {
+    void manyWatchesExceedWindowByAtMostOneResponse() {
         for (WatchLimits limits : List.of(LIMITS, SMALL)) {
             fixture = new WatchFixture(limits);
             TestCall slow = fixture.stream();
@@ -167,13 +167,13 @@ class WatchPastTest {
     }
 
     @Test
-    void whatFoundNoRoomOnItsWayToTheHubIsReadFromTheLog() {
+    void readsBatchesDroppedByFeedFromLog() {
         fixture = new WatchFixture(SMALL);
         TestCall stream = fixture.stream();
         fixture.create(stream, key("a"));
         TestCall late = fixture.stream();
         fixture.create(late, key("a").setStartRevision(40));
-        // The hub has no turn in between, and its feed holds four batches.
+        // The hub does not run in between, and its feed holds only four batches.
         for (int revision = 2; revision <= 50; revision++) {
             fixture.put("a", Integer.toString(revision));
         }
@@ -184,7 +184,7 @@ class WatchPastTest {
     }
 
     @Test
-    void aBatchThatWasNeverPublishedIsNoticedWithTheNextOne() {
+    void detectsUnpublishedBatchAtNextBatch() {
         TestCall stream = fixture.stream();
         fixture.create(stream, key("a"));
         putThrough(2);
@@ -194,7 +194,7 @@ class WatchPastTest {
     }
 
     @Test
-    void aStoreThatWasReplacedIsReadFromItsLog() {
+    void catchesUpFromLogAfterStoreReplacement() {
         TestCall stream = fixture.stream();
         fixture.create(stream, key("a"));
         fixture.commit(txn -> put(txn, "a", "2"));
@@ -205,7 +205,7 @@ class WatchPastTest {
     }
 
     @Test
-    void compactionEndsAWatchThatIsBehindAndOutOfMemorysReach() {
+    void compactionCancelsWatchBehindRing() {
         fixture = new WatchFixture(SMALL);
         TestCall slow = fixture.stream();
         fixture.create(slow, key("a"));
@@ -224,7 +224,7 @@ class WatchPastTest {
     }
 
     @Test
-    void aWatchThatMemoryStillServesSurvivesACompaction() {
+    void watchServedFromRingSurvivesCompaction() {
         TestCall slow = fixture.stream();
         fixture.create(slow, key("a"));
         slow.slowDown(1);
@@ -235,7 +235,7 @@ class WatchPastTest {
     }
 
     @Test
-    void manyWatchesCatchUpTogetherWhereverTheyBegin() {
+    void watchesWithDifferentStartRevisionsCatchUpTogether() {
         fixture = new WatchFixture(SMALL);
         putThrough(60);
         List<TestCall> streams = new ArrayList<>();
@@ -250,7 +250,7 @@ class WatchPastTest {
     }
 
     @Test
-    void aWatchThatIsCancelledWhileItsPastIsReadIsNotToldMore() {
+    void watchCanceledDuringCatchUpGetsNoMoreEvents() {
         putThrough(10);
         TestCall stream = fixture.stream();
         stream.clientSends(WatchFixture.createRequest(key("a").setStartRevision(2)));
@@ -263,7 +263,7 @@ class WatchPastTest {
     }
 
     @Test
-    void aDamagedPastEndsOnlyThoseWatchesThatWantIt() {
+    void corruptHistoryCancelsOnlyWatchesThatReadIt() {
         putThrough(5);
         fixture.commit(txn -> txn.tables().delete(Tables.HISTORY, HistoryKey.of("a".getBytes(UTF_8), 3)));
         TestCall stream = fixture.stream();

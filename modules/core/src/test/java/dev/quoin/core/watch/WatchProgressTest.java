@@ -13,13 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How clients learn how far they are. */
+/** Tests progress notifications and progress requests. */
 class WatchProgressTest {
     private final WatchFixture fixture = new WatchFixture(LIMITS.withProgressInterval(Duration.ofSeconds(10)));
     private final TestCall stream = fixture.stream();
 
     private void passIntervals(int count) {
-        // An interval is up to a tenth longer than configured.
+        // Jitter makes an interval up to 10% longer than configured.
         fixture.simulation().runFor(Duration.ofSeconds(10L * count + count));
     }
 
@@ -32,7 +32,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void anIdleWatchThatAskedForItIsToldNowAndThen() {
+    void notifiesIdleWatchPeriodicallyIfRequested() {
         fixture.create(stream, key("a").setProgressNotify(true));
         fixture.create(stream, key("a"));
         fixture.put("other", "1");
@@ -46,7 +46,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void aWatchThatGotEventsIsNotToldInTheSameInterval() {
+    void skipsNotificationInIntervalWithEvents() {
         fixture.create(stream, key("a").setProgressNotify(true));
         fixture.put("a", "1");
         assertThat(fixture.responses(stream)).hasSize(1);
@@ -57,7 +57,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void aWatchThatIsBehindOrHasNotBegunIsNotTold() {
+    void skipsNotificationForSlowOrFutureWatch() {
         fixture.create(stream, key("a").setProgressNotify(true).setStartRevision(5));
         TestCall slow = fixture.stream();
         fixture.create(slow, key("a").setProgressNotify(true));
@@ -72,7 +72,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void aWatchThatEndedIsNotToldAndItsStreamCanBeginAnew() {
+    void notificationsStopOnCancelAndResumeForNewWatch() {
         fixture.create(stream, key("a").setProgressNotify(true));
         stream.clientSends(cancelRequest(0));
         fixture.responses(stream);
@@ -87,13 +87,13 @@ class WatchProgressTest {
     }
 
     @Test
-    void theIntervalIsAtLeastEtcdsShortest() {
+    void raisesIntervalToEtcdMinimum() {
         assertThat(LIMITS.withProgressInterval(Duration.ofMillis(1)).progressInterval())
                 .isEqualTo(Duration.ofMillis(100));
     }
 
     @Test
-    void aRequestIsAnsweredForTheWholeStreamAfterEveryEarlierEvent() {
+    void progressResponseCoversStreamAndFollowsEarlierEvents() {
         fixture.create(stream, key("a"));
         fixture.create(stream, key("b"));
         fixture.put("a", "1");
@@ -106,7 +106,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void aRequestWaitsForWatchesThatAreBehind() {
+    void progressRequestWaitsForSlowWatches() {
         fixture.create(stream, key("a"));
         stream.slowDown(1);
         for (int i = 0; i < 5; i++) {
@@ -124,7 +124,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void aRequestWaitsForWhatIsStillOnItsWay() {
+    void progressRequestWaitsForUnpublishedRevisions() {
         fixture.create(stream, key("a"));
         var revisions = fixture.commit(txn -> WatchFixture.put(txn, "b", "1"));
         stream.clientSends(progressRequest());
@@ -136,7 +136,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void aRequestWaitsForAWatchThatHasNotBegunUntilItBeginsOrEnds() {
+    void progressRequestWaitsUntilFutureWatchStartsOrEnds() {
         fixture.create(stream, key("a"));
         fixture.create(stream, key("a").setStartRevision(4));
         stream.clientSends(progressRequest());
@@ -154,7 +154,7 @@ class WatchProgressTest {
     }
 
     @Test
-    void aRequestOnAStreamWithoutWatchesIsNotAnswered() {
+    void ignoresProgressRequestWithoutWatches() {
         stream.clientSends(progressRequest());
         assertThat(fixture.responses(stream)).isEmpty();
     }
@@ -167,7 +167,7 @@ class WatchProgressTest {
         var unseen = fixture.commit(txn -> WatchFixture.put(txn, "a", "6"));
         TestCall other = fixture.stream();
         fixture.create(other, key("b"));
-        // Read from the log, this watch gets ahead of what the hub has seen.
+        // This watch reads from the revision log, and so gets ahead of the hub's last revision.
         stream.clientSends(createRequest(key("a").setStartRevision(2)));
         var next = fixture.commit(txn -> WatchFixture.put(txn, "a", "7"));
         stream.clientSends(progressRequest());

@@ -22,10 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Real threads: one applies, others are clients, the hub and its reader have their own. The timeout is a guard against
- * a hang.
- */
+/** Runs the writer, the clients, the hub and its log reader on real threads. The timeout guards against a hang. */
 @Timeout(120)
 class WatchThreadsTest {
     private static final WatchLimits SMALL = new WatchLimits(
@@ -55,7 +52,7 @@ class WatchThreadsTest {
         }
     }
 
-    /** Reads events until a revision, and checks that each comes, once and in order. */
+    /** Reads events up to a revision, and checks that each arrives exactly once and in order. */
     private static void readThrough(TestCall call, long start, long last) throws InterruptedException {
         long next = start;
         while (next <= last) {
@@ -72,7 +69,7 @@ class WatchThreadsTest {
     }
 
     @Test
-    void clientsOfAllKindsGetEveryRevisionWhileOthersAreApplied() throws Exception {
+    void fastAndSlowClientsGetEveryRevisionDuringWrites() throws Exception {
         long last = 5000;
         List<Future<?>> clients = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
@@ -99,7 +96,7 @@ class WatchThreadsTest {
     }
 
     @Test
-    void theFirstWatchMissesNothingWhereverTheHubBeginsToListen() throws Exception {
+    void firstWatchMissesNothingWhileFeedOpensDuringWrites() throws Exception {
         int rounds = 1000;
         Semaphore wanted = new Semaphore(0);
         Future<?> client = threads.submit(() -> {
@@ -121,7 +118,7 @@ class WatchThreadsTest {
     }
 
     @Test
-    void streamsThatAreOpenedWhileTheHubStopsAllEnd() throws Exception {
+    void endsAllStreamsOpenedDuringShutdown() throws Exception {
         for (int round = 0; round < 200; round++) {
             WatchHub stopping = WatchFixture.newHub(store, host, SMALL);
             Future<List<TestCall>> opened = threads.submit(() -> {
