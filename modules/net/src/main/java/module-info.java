@@ -1,7 +1,7 @@
 /**
- * The listener that several protocols share: sockets, event loops, TLS, and the first bytes of a connection. A support
- * module for transports, not a plugin: a protocol is a provider of the small contract in {@code dev.quoin.net.protocol}
- * and {@code dev.quoin.net.client}.
+ * The listener that several protocols share: sockets, event loops, TLS and protocol detection. This is a support module
+ * for transports, not a plugin. A protocol implements the small contract in {@code dev.quoin.net.protocol} and
+ * {@code dev.quoin.net.client}.
  */
 module dev.quoin.net {
     requires static org.jspecify;

@@ -9,17 +9,16 @@ import dev.quoin.net.protocol.ConnectionProtocol;
 import java.util.List;
 
 /**
- * The extension point for protocols that serve clients on ports which they share with other protocols. Found by
- * ServiceLoader as a {@link ClientTransportProvider}, which it is: alone it opens a transport with a listener of its
- * own. Chosen together with others of its kind, it only makes its protocol, and one {@link SharedTransport} listens for
- * all of them.
+ * The extension point for client protocols that share ports with other protocols. ServiceLoader finds it as a
+ * {@link ClientTransportProvider}. Used alone, it opens a transport with its own listener. If several such providers
+ * are selected, each only creates its protocol, and one {@link SharedTransport} listens for all of them.
  */
 public interface ConnectionProtocolProvider extends ClientTransportProvider {
     /**
-     * Makes the protocol for the ports that {@code context} describes. May be called several times, for ports that
-     * offer different things. Must not listen, and must not start threads.
+     * Creates the protocol for the ports that {@code context} describes. May be called several times, for ports that
+     * offer different services. Must not listen, and must not start threads.
      *
-     * @param context its listen URLs are of no concern to a protocol
+     * @param context the transport context; a protocol ignores its listen URLs
      */
     ConnectionProtocol protocol(ConfigValues config, ClientTransportContext context);
 

@@ -12,10 +12,10 @@ import java.util.Map;
 /**
  * The configuration of the ports that client transports share.
  *
- * @param eventLoops threads that serve clients
- * @param nativeIo whether the system's epoll is used where it can be
- * @param nativeTls whether the native TLS library is used where it can be
- * @param limits of each port
+ * @param eventLoops the number of threads that serve clients
+ * @param nativeIo whether to use epoll if it is available
+ * @param nativeTls whether to use the native TLS library if it is available
+ * @param limits the limits of each port
  */
 public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, ListenLimits limits) {
     private static final String MOST = "2147483647";
@@ -27,7 +27,7 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
     private static final String MAX_PENDING = "max-pending-connections";
     private static final String HANDSHAKE_TIMEOUT = "handshake-timeout";
 
-    /** Owner of the keys: they begin with {@code --net-}. */
+    /** The provider that owns the configuration keys, which begin with {@code --net-}. */
     public static final Provider KEYS = new Provider() {
         @Override
         public String name() {
@@ -45,12 +45,12 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
         }
     };
 
-    /** Options that use the native TLS library where it can be. */
+    /** Creates options that use the native TLS library if it is available. */
     public NetOptions(int eventLoops, boolean nativeIo, ListenLimits limits) {
         this(eventLoops, nativeIo, true, limits);
     }
 
-    /** Reads the values. */
+    /** Reads the options from configuration values. */
     public static NetOptions of(ConfigValues values) {
         int loops = (int) values.number(EVENT_LOOPS);
         return new NetOptions(
@@ -65,12 +65,12 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
                         Duration.ZERO));
     }
 
-    /** Every value as it is without configuration. */
+    /** Returns the default options. */
     public static NetOptions defaults() {
         return of(spec().read(Map.of()));
     }
 
-    /** The keys. */
+    /** Returns the specification of the configuration keys. */
     public static ConfigSpec spec() {
         return ConfigSpec.builder()
                 .key(

@@ -6,11 +6,10 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * URLs and what is spoken there.
+ * A set of listen URLs and the protocols served on them.
  *
- * @param side whose certificates are shown
- * @param urls where to listen
- * @param protocols in the order in which they are asked whether a connection is theirs; they belong to the transport
- *     from now on
+ * @param side the listener whose certificates are presented
+ * @param urls the URLs to listen on
+ * @param protocols the protocols in detection order; the transport takes ownership of them
  */
 public record Port(Authenticator.Listener side, List<URI> urls, List<ConnectionProtocol> protocols) {}

@@ -26,7 +26,7 @@ public final class SharedTransport implements ClientTransport {
     /** A port with its listener. */
     private record Open(List<URI> urls, List<ConnectionProtocol> protocols, Listener listener) {}
 
-    /** Not yet listening. */
+    /** Creates a transport that is not listening yet. */
     public SharedTransport(NetOptions options, Authenticator authenticator, List<Port> ports) {
         loops = new EventLoops("client-loop", options.eventLoops(), options.nativeIo());
         this.ports =

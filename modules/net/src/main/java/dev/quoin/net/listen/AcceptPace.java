@@ -5,8 +5,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Rests after each round of accepted connections while the listener is full. New connections push out old ones then,
- * and threads that serve clients need the processor too. For one listening channel.
+ * Pauses after each batch of accepted connections while the listener is full. In that state new connections evict old
+ * ones, and the threads that serve clients need CPU time too. One instance per listening channel.
  */
 final class AcceptPace extends ChannelInboundHandlerAdapter {
     private final Connections connections;

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets nothing through between the end of the TLS handshake and the authenticator's word on where the certificate comes
- * from. Then leaves the pipeline.
+ * Holds inbound data from the end of the TLS handshake until the authenticator has checked the certificate against the
+ * remote address. Then removes itself from the pipeline.
  */
 final class AdmissionGate extends ChannelInboundHandlerAdapter {
     private final Listener.Settings settings;

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The open connections of a listener and their limits. Safe for use by any thread. */
+/** Tracks the open connections of a listener and enforces their limits. Thread-safe. */
 final class Connections {
     private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
 
@@ -20,24 +20,24 @@ final class Connections {
     private final int maxPending;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger openCount = new AtomicInteger();
-    /** The oldest first. Guarded by itself. */
+    /** Connections that are still in their handshake, oldest first. Guarded by itself. */
     private final SequencedSet<Channel> pending = new LinkedHashSet<>();
 
     private final AtomicBoolean full = new AtomicBoolean();
     private volatile boolean stopped;
 
     /**
-     * No connections yet.
+     * Creates an empty set of connections.
      *
-     * @param maxOpen connections altogether
-     * @param maxPending of these, connections that have not yet shown to be a client's
+     * @param maxOpen the maximum number of connections
+     * @param maxPending the maximum number of connections that are still in their handshake
      */
     Connections(int maxOpen, int maxPending) {
         this.maxOpen = maxOpen;
         this.maxPending = maxPending;
     }
 
-    /** Counts a new connection in; false, and it is not counted, when there are too many. */
+    /** Registers a new connection. Returns false, without registering it, if the limit is reached or after a stop. */
     boolean admit(Channel channel) {
         if (openCount.incrementAndGet() > maxOpen && !giveWay() || stopped) {
             openCount.decrementAndGet();
@@ -48,14 +48,14 @@ final class Connections {
         return true;
     }
 
-    /** True while new connections push out old ones that have shown nothing yet. */
+    /** Returns true while new connections evict pending ones. */
     boolean areFull() {
         return full.get();
     }
 
     /**
-     * Closes the oldest of the connections that have shown nothing yet, for the sake of a new one: a client needs
-     * milliseconds for what those have not done, so whoever holds many of them open keeps nobody out.
+     * Closes the oldest pending connection to admit a new one. A real client completes its handshake in milliseconds,
+     * so holding many pending connections open cannot lock clients out.
      */
     private boolean giveWay() {
         Channel oldest;
@@ -84,7 +84,7 @@ final class Connections {
         }
     }
 
-    /** A handshake begins. */
+    /** Marks a connection as pending, and evicts the oldest one if there are too many. */
     void handshakeBegins(Channel channel) {
         boolean tooMany;
         synchronized (pending) {
@@ -96,7 +96,7 @@ final class Connections {
         }
     }
 
-    /** A handshake ended, in success or not. */
+    /** Marks a connection as no longer pending, whether or not its handshake succeeded. */
     void handshakeEnded(Channel channel) {
         synchronized (pending) {
             pending.remove(channel);
@@ -106,13 +106,13 @@ final class Connections {
         }
     }
 
-    /** Takes no more, and does this with each that there is. */
+    /** Refuses new connections and applies the action to each open one. */
     void stop(Consumer<Channel> each) {
         stopped = true;
         open.forEach(each);
     }
 
-    /** Waits until all have closed; false when that takes too long. */
+    /** Waits until all connections have closed. Returns false on timeout. */
     synchronized boolean awaitNone(long nanos) throws InterruptedException {
         long until = System.nanoTime() + nanos;
         while (openCount.get() > 0) {

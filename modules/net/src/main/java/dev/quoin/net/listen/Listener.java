@@ -26,19 +26,19 @@ import java.util.Map;
 import javax.net.ssl.SSLException;
 
 /**
- * Listens on URLs and gives each connection to one of several protocols. Closes neither the loops nor the protocols.
- * Safe for use by any thread.
+ * Listens on URLs and hands each connection to one of several protocols. Closes neither the event loops nor the
+ * protocols. Thread-safe.
  */
 public final class Listener implements AutoCloseable {
     /**
-     * How much unsent output the channel itself may hold. Above, responses wait in their streams, under flow control.
-     * So much is written at once: smaller writes wake the receiver more often.
+     * The limits on unsent output in the channel. Beyond them, responses wait in their streams under flow control. They
+     * also set the write size: smaller writes wake the receiver more often.
      */
     private static final WriteBufferWaterMark OUTPUT = new WriteBufferWaterMark(256 << 10, 1 << 20);
 
     /**
-     * So much is read of one connection before the others of its loop have their turn. A client that sends small
-     * requests as fast as it can has hundreds of them in a read, all of which may be answered at once.
+     * Limits the bytes read from one connection before the event loop serves the others. One read can hold hundreds of
+     * small requests, and all of them may be processed immediately.
      */
     private static final RecvByteBufAllocator INPUT =
             new AdaptiveRecvByteBufAllocator(64, 2048, 32 << 10).maxMessagesPerRead(1);
@@ -49,10 +49,10 @@ public final class Listener implements AutoCloseable {
     private final List<BoundSocket> sockets = new ArrayList<>();
 
     /**
-     * What a listener needs.
+     * The dependencies and limits of a listener.
      *
-     * @param protocols that are spoken here, in the order in which they are asked
-     * @param refusals is told of connections that no protocol took
+     * @param protocols the protocols to serve, in detection order
+     * @param refusals notified of connections that no protocol accepted
      */
     public record Settings(
             EventLoops loops,
@@ -61,7 +61,7 @@ public final class Listener implements AutoCloseable {
             ListenLimits limits,
             Refusals refusals) {}
 
-    /** Not yet bound. */
+    /** Creates a listener that is not bound yet. */
     public Listener(Settings settings) {
         this.settings = settings;
         connections =
@@ -70,8 +70,9 @@ public final class Listener implements AutoCloseable {
     }
 
     /**
-     * The first that the client knows too is taken. Clients of gRPC know h2 alone; curl and browsers know HTTP/1.1 too,
-     * and want what is written for that. So h2 comes first only where a protocol serves both over it.
+     * Returns the ALPN names by preference; the first one that the client supports is selected. gRPC clients support
+     * only h2. curl and browsers also support HTTP/1.1 and want the HTTP endpoints, so h2 comes first only if a
+     * protocol serves both gRPC and HTTP over it.
      */
     private static List<String> inOrder(List<ConnectionProtocol> protocols) {
         boolean both = protocols.stream().anyMatch(CarriesHttp.class::isInstance);
@@ -83,10 +84,10 @@ public final class Listener implements AutoCloseable {
     }
 
     /**
-     * Binds all URLs, or none. Those that differ in their scheme alone share a socket.
+     * Binds all URLs, or none. URLs that differ only in their scheme share a socket.
      *
-     * @return the addresses bound, in the order of the URLs
-     * @throws TransportException naming the URL and why it cannot be bound
+     * @return the bound addresses, in the order of the URLs
+     * @throws TransportException if a URL cannot be bound; the message gives the URL and the reason
      */
     public synchronized List<InetSocketAddress> bind(List<URI> urls) {
         boolean tlsConfigured = settings.tls().isConfigured();
@@ -126,7 +127,7 @@ public final class Listener implements AutoCloseable {
         return rest.isZero() ? bootstrap : bootstrap.handler(new AcceptPace(connections, rest.toNanos()));
     }
 
-    /** What is wrong with the material shows here, and not with the first client. */
+    /** Reports invalid TLS material at bind time instead of on the first connection. */
     private void requireContext(URI url) {
         try {
             SslContext ignored = settings.tls().server(applicationProtocols);
@@ -135,7 +136,7 @@ public final class Listener implements AutoCloseable {
         }
     }
 
-    /** Refuses new connections and asks those there are to end; {@link #awaitNone} waits for them. */
+    /** Refuses new connections and shuts down the open ones gracefully. {@link #awaitNone} waits for them. */
     public void drain() {
         stopAccepting();
         connections.stop(channel -> channel.eventLoop().execute(() -> drain(channel)));
@@ -150,7 +151,7 @@ public final class Listener implements AutoCloseable {
         }
     }
 
-    /** Waits until all connections have ended; false when that takes longer than the time given. */
+    /** Waits until all connections have closed. Returns false on timeout. */
     public boolean awaitNone(long nanos) throws InterruptedException {
         return connections.awaitNone(nanos);
     }
@@ -160,21 +161,24 @@ public final class Listener implements AutoCloseable {
         sockets.clear();
     }
 
-    /** Ends everything; connections may still say goodbye while their loops run. */
+    /** Closes all sockets and connections. Connections may still send closing messages while their event loops run. */
     @Override
     public void close() {
         stopAccepting();
         connections.stop(Channel::close);
     }
 
-    /** Ends everything without a goodbye, for loops that are about to end and may not come to closing after one. */
+    /**
+     * Closes all sockets and connections without closing messages. For event loops that are about to stop and might not
+     * complete a graceful close.
+     */
     public void cut() {
         stopAccepting();
         connections.stop(
                 channel -> channel.eventLoop().execute(() -> channel.unsafe().close(channel.newPromise())));
     }
 
-    /** Prepares each connection. */
+    /** Sets up the pipeline of each accepted connection. */
     private final class ConnectionSetup extends ChannelInitializer<Channel> {
         private final boolean encrypted;
         private final boolean clearToo;

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs why connections are refused, as etcd does, but not more than a few in a second: whoever floods a port is not to
- * flood the log too.
+ * Logs why connections are refused, as etcd does, but only a few times per second, so that flooding a port does not
+ * flood the log.
  */
 public final class LoggedRefusals implements Refusals {
     private static final Logger LOG = LoggerFactory.getLogger(LoggedRefusals.class);
@@ -20,7 +20,11 @@ public final class LoggedRefusals implements Refusals {
     private final AtomicLong last = new AtomicLong(System.nanoTime() - LEAST_PAUSE);
     private final AtomicLong untold = new AtomicLong();
 
-    /** @param endpoint the word for the port in logs: {@code client} */
+    /**
+     * Creates a refusal log for one port.
+     *
+     * @param endpoint the name of the port in log messages, such as {@code client}
+     */
     public LoggedRefusals(String endpoint) {
         this.endpoint = endpoint;
     }

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the first bytes of a connection, behind TLS if there is any, hands the connection to the protocol whose they
- * are, and leaves the pipeline. A client that has not shown in time that it is one is cut off: this bounds the TLS
- * handshake and the protocol's own beginning together.
+ * Reads the first bytes of a connection (after TLS, if any), hands the connection to the matching protocol, and removes
+ * itself from the pipeline. A connection that does not prove to be a client in time is closed. This one timeout covers
+ * both the TLS handshake and the protocol's own handshake.
  */
 final class ProtocolDetector extends ByteToMessageDecoder {
     /** The protocol that serves a channel. */
@@ -84,8 +84,8 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     }
 
     /**
-     * A client that asked for a protocol by name gets no other; one that asked for none, or for one that is not spoken
-     * here, is known by its bytes.
+     * Returns the protocols to try. A client that negotiated a protocol by ALPN gets no other. If it requested none, or
+     * an unsupported one, its first bytes decide.
      */
     private List<ConnectionProtocol> candidates(@Nullable SslHandler tls) {
         String name = tls == null ? null : tls.applicationProtocol();

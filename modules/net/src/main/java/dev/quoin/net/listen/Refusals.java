@@ -2,9 +2,9 @@ package dev.quoin.net.listen;
 
 import io.netty.channel.Channel;
 
-/** Is told of connections that no protocol took. Called on the connection's event loop; must not block. */
+/** A callback for connections that no protocol accepted. Called on the connection's event loop; must not block. */
 public interface Refusals {
-    /** Tells nobody. */
+    /** Ignores all refusals. */
     Refusals SILENT = new Refusals() {
         @Override
         public void refused(Channel channel, String why) {}
@@ -13,9 +13,12 @@ public interface Refusals {
         public void failed(Channel channel, Throwable cause) {}
     };
 
-    /** The first bytes of a connection are no protocol's; it is closed. */
+    /** Called if the first bytes of a connection match no protocol. The connection is closed. */
     void refused(Channel channel, String why);
 
-    /** The TLS handshake failed, or the connection broke before its first bytes were understood; it is closed. */
+    /**
+     * Called if the TLS handshake failed, or the connection broke before its protocol was detected. The connection is
+     * closed.
+     */
     void failed(Channel channel, Throwable cause);
 }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * URLs that name one place with and without TLS, as {@code http://localhost:2379,https://localhost:2379} does. They
- * have one socket. A port that the system chooses is another place each time.
+ * Finds URLs that name the same address with and without TLS, such as
+ * {@code http://localhost:2379,https://localhost:2379}. They share one socket. URLs with port 0 never share one.
  */
 record SharedPlaces(List<URI> urls) {
-    /** What URLs for the same socket have in common. */
+    /** Returns a key that is equal for URLs that share a socket. */
     static Object of(URI url) {
         if (!ListenUrl.isOne(url)) {
             return url;
@@ -22,7 +22,7 @@ record SharedPlaces(List<URI> urls) {
         return listen.port() == 0 ? new Object() : listen.host().toLowerCase(Locale.ROOT) + " " + listen.port();
     }
 
-    /** The URL that a place is bound by: one with TLS, where there is one. */
+    /** Returns the URL with which to bind the shared socket: one with TLS, if there is one. */
     URI first(URI url) {
         Object place = of(url);
         return urls.stream()
@@ -31,7 +31,7 @@ record SharedPlaces(List<URI> urls) {
                 .orElse(url);
     }
 
-    /** Whether clear text is spoken at a URL's place. */
+    /** Returns true if the URL's socket also serves plaintext. */
     boolean hasClearText(URI url) {
         Object place = of(url);
         return urls.stream()

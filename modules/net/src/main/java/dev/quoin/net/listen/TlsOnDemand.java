@@ -12,12 +12,11 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /**
- * Prepares a connection for TLS when its first bytes come, and leaves the pipeline. A connection on which nothing is
- * said costs no more than one in clear text. Where clear text is spoken on the same port, the first byte tells which it
- * is.
+ * Sets up TLS when the first bytes of a connection arrive, then removes itself from the pipeline. A silent connection
+ * thus costs no more than a plaintext one. If the port also serves plaintext, the first byte decides.
  */
 final class TlsOnDemand extends ChannelInboundHandlerAdapter {
-    /** The first byte of every TLS connection, and of no protocol in clear text. */
+    /** The first byte of every TLS connection. No plaintext protocol starts with it. */
     private static final byte HANDSHAKE_RECORD = 22;
 
     private final Listener.Settings settings;

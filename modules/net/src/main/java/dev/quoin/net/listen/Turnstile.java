@@ -13,15 +13,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands at the beginning of a pipeline and lets everything that arrives wait for its turn. Nothing is read meanwhile.
- * It is for connections that cost much: those that have not shown yet what they are good for, those that misuse a
- * protocol, and those that send a large request. On the event loop only.
+ * A pipeline handler that throttles an expensive connection: inbound data waits for a time slice, and reading pauses
+ * meanwhile. Used for connections that are still in their handshake, abuse a protocol, or send a large request. Event
+ * loop only.
  */
 public final class Turnstile extends ChannelDuplexHandler implements Runnable {
-    /** Small requests, of which hundreds fit into one read, are not all done in one turn. */
+    /** Bytes per time slice. One read can hold hundreds of small requests, too many for one slice. */
     private static final int PIECE = 4096;
 
-    /** A member's greeting takes one or two. */
+    /** Bytes per time slice during a peer handshake, which takes one or two slices. */
     private static final int GREETING_PIECE = 512;
 
     private final Turns turns;
@@ -38,29 +38,29 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
         this.newestFirst = newestFirst;
     }
 
-    /** For a connection whose TLS handshake is about to begin; not in a pipeline yet. */
+    /** Creates a throttle for a TLS handshake that is about to begin. The caller adds it to the pipeline. */
     static Turnstile forHandshake(LoopQueue loop) {
         return new Turnstile(loop.newcomers(), PIECE, true);
     }
 
-    /** Lets all wait that the handlers so far pass on, until a member has said which one it is. */
+    /** Throttles the data that the existing handlers pass on, until the peer has identified itself. */
     public static Turnstile forGreeting(Channel channel, LoopQueue loop) {
         Turnstile turnstile = new Turnstile(loop.newcomers(), GREETING_PIECE, true);
         channel.pipeline().addLast(turnstile);
         return turnstile;
     }
 
-    /** Lets wait what comes on a connection that misuses its protocol. */
+    /** Throttles the input of a connection that abuses its protocol. */
     public static Turnstile forMisuse(Channel channel, LoopQueue loop) {
         return before(channel, new Turnstile(loop.misuse(), PIECE, false));
     }
 
-    /** Lets wait what comes of a request that is so large that others would wait for it. */
+    /** Throttles the input of a request that is large enough to delay other clients. */
     public static Turnstile forBulk(Channel channel, LoopQueue loop) {
         return before(channel, new Turnstile(loop.bulk(), Integer.MAX_VALUE, false));
     }
 
-    /** Lets wait what comes of a request that has been answered already, and is dropped. */
+    /** Throttles the remaining input of a request that already has its response. That input is discarded. */
     public static Turnstile forDiscarded(Channel channel, LoopQueue loop) {
         return before(channel, new Turnstile(loop.misuse(), Integer.MAX_VALUE, false));
     }
@@ -99,7 +99,7 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
         }
     }
 
-    /** Decoders ask for more whenever they have not got enough. */
+    /** Suppresses reads while data is held, because decoders request more whenever their input is incomplete. */
     @Override
     public void read(ChannelHandlerContext from) {
         if (held.isEmpty() && !away) {
@@ -107,7 +107,7 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
         }
     }
 
-    /** Nothing waits any more once this turn is over. */
+    /** Stops throttling. Held data is passed on by the end of the current or next time slice. */
     public void leave() {
         leaving = true;
         if (held.isEmpty()) {
@@ -116,8 +116,8 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
     }
 
     /**
-     * Passes nothing more on, and closes the channel after a second. What has been written still goes out. A client
-     * that could begin anew at once would cost as much as before. Does nothing after {@link #leave}.
+     * Stops passing data on, and closes the channel after 1 second. Pending output is still sent. The delay keeps the
+     * client from reconnecting immediately at the same cost. Does nothing after {@link #leave}.
      */
     public void turnAway() {
         ChannelHandlerContext at = context;
@@ -130,7 +130,7 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
         }
     }
 
-    /** Whoever is turned away cannot have the connection closed sooner, by an error of its protocol for example. */
+    /** Keeps a rejected client from closing the connection early, for example by causing a protocol error. */
     @Override
     public void close(ChannelHandlerContext from, ChannelPromise promise) {
         if (away) {
@@ -147,7 +147,7 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
         }
     }
 
-    /** It is this connection's turn. */
+    /** Runs one time slice of this connection. */
     @Override
     public void run() {
         ChannelHandlerContext at = context;
@@ -167,7 +167,7 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
 
     private void pass(ChannelHandlerContext at, Object piece) {
         if (held.isEmpty()) {
-            // First, because what follows may have reasons of its own to stop reading.
+            // Resume reading first, because later handlers may pause it for their own reasons.
             at.channel().config().setAutoRead(true);
         }
         at.fireChannelRead(piece);

@@ -1,4 +1,4 @@
-/** The listener: binds URLs, limits connections, and gives each to the protocol that its first bytes show. */
+/** The listener: binds URLs, limits connections, and detects the protocol of each from its first bytes. */
 @NullMarked
 package dev.quoin.net.listen;
 

@@ -6,10 +6,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deadlines of the calls of one event loop, a hashed timing wheel. Nearly every call has a deadline and nearly none
- * reaches it, so adding and removing must cost next to nothing; that a deadline is noticed up to {@value #TICK_MILLIS}
- * ms late does not matter, since clients watch their own. With no deadline to watch no timer runs. On the event loop
- * only.
+ * A hashed timing wheel for the call deadlines of one event loop. Nearly every call has a deadline and few reach it, so
+ * adding and removing must be cheap. A deadline may fire up to {@value #TICK_MILLIS} ms late, which is harmless because
+ * clients enforce their own. No timer runs while the wheel is empty. Event loop only.
  */
 public final class DeadlineWheel {
     private static final int TICK_MILLIS = 16;
@@ -20,23 +19,23 @@ public final class DeadlineWheel {
     private final @Nullable Entry[] slots = new @Nullable Entry[SLOTS];
     private final long origin = System.nanoTime();
     private int size;
-    /** Every slot up to this tick has been looked at. */
+    /** The last tick whose slot has been processed. */
     private long seen;
 
     private long armedFor = Long.MAX_VALUE;
     private @Nullable Future<?> timer;
 
-    /** For this loop. */
+    /** Creates an empty wheel for the event loop. */
     public DeadlineWheel(EventLoop loop) {
         this.loop = loop;
     }
 
-    /** Watches a deadline. */
+    /** Schedules a task to run when the deadline expires. */
     public Entry add(long deadlineNanos, Runnable expired) {
         if (size == 0) {
             seen = tickOf(System.nanoTime());
         }
-        // Rounded up, and never a slot that was looked at already.
+        // Round up, and never choose a tick that was already processed.
         Entry entry = new Entry(this, Math.max(tickOf(deadlineNanos) + 1, seen + 1), expired);
         int slot = (int) (entry.tick % SLOTS);
         Entry head = slots[slot];
@@ -87,7 +86,7 @@ public final class DeadlineWheel {
                 entry.cancel();
                 entry.expired.run();
             }
-            // A task that ran may have removed the next one, which then leads nowhere: look at the slot anew.
+            // An expired task may have unlinked the next entry. If so, restart from the head of the slot.
             entry = next != null && next.removed ? slots[slot] : next;
         }
     }
@@ -100,7 +99,7 @@ public final class DeadlineWheel {
         return tick;
     }
 
-    /** One deadline. */
+    /** A scheduled deadline. */
     public static final class Entry {
         private final DeadlineWheel wheel;
         private final long tick;
@@ -115,7 +114,7 @@ public final class DeadlineWheel {
             this.expired = expired;
         }
 
-        /** Stops watching; may be repeated. */
+        /** Cancels the deadline. Idempotent. */
         public void cancel() {
             if (removed) {
                 return;

@@ -22,16 +22,16 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The event loops of one transport: threads {@code <name>-0}, {@code <name>-1}, on native epoll where there is one. */
+/** The event loops of one transport: threads {@code <name>-0}, {@code <name>-1} and so on, with epoll if available. */
 public final class EventLoops implements AutoCloseable {
     private final boolean epoll;
     private final MultiThreadIoEventLoopGroup group;
     private final Map<EventLoop, LoopQueue> queues = new IdentityHashMap<>();
 
     /**
-     * Starts nothing yet: a thread begins with its loop's first task.
+     * Creates the event loops. Each thread starts with its loop's first task.
      *
-     * @param useEpoll false to stay with Java's own selectors
+     * @param useEpoll false to use Java's selectors
      */
     public EventLoops(String name, int count, boolean useEpoll) {
         epoll = useEpoll && NativeSockets.areAvailable();
@@ -44,13 +44,15 @@ public final class EventLoops implements AutoCloseable {
         }
     }
 
-    /** Loads what the first loops need. Another thread that uses Netty has to wait for the end of this. */
+    /**
+     * Preloads the classes and libraries that event loops need. Other threads that use Netty block until this finishes.
+     */
     public static void prepare() {
         if (NativeSockets.areAvailable()) {
             EpollIoHandler.newFactory();
         }
         ByteBufAllocator.DEFAULT.directBuffer(1).release();
-        // Netty asks its handlers for annotations, for which Java writes classes.
+        // Netty reads the annotations of its handlers, which makes the JVM generate classes.
         new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {}
@@ -62,27 +64,27 @@ public final class EventLoops implements AutoCloseable {
         return task -> new FastThreadLocalThread(task, name + "-" + next.getAndIncrement());
     }
 
-    /** For Netty. */
+    /** Returns the Netty event loop group. */
     public MultiThreadIoEventLoopGroup group() {
         return group;
     }
 
-    /** What listens on TCP. */
+    /** Returns the factory for TCP server channels. */
     public ChannelFactory<ServerChannel> tcp() {
         return epoll ? EpollServerSocketChannel::new : NioServerSocketChannel::new;
     }
 
-    /** What listens on Unix domain sockets. */
+    /** Returns the factory for Unix domain server channels. */
     public ChannelFactory<ServerChannel> unix() {
         return epoll ? EpollServerDomainSocketChannel::new : NioServerDomainSocketChannel::new;
     }
 
-    /** Whether native epoll is in use. */
+    /** Returns true if native epoll is in use. */
     public boolean isEpoll() {
         return epoll;
     }
 
-    /** The queue of one of these loops. */
+    /** Returns the queue of an event loop of this group. */
     public LoopQueue queue(EventLoop loop) {
         LoopQueue queue = queues.get(loop);
         if (queue == null) {
@@ -91,7 +93,7 @@ public final class EventLoops implements AutoCloseable {
         return queue;
     }
 
-    /** Ends the threads and waits for them, five seconds at most; channels still open are closed. */
+    /** Closes any open channels, stops the threads, and waits up to 5 seconds for them. */
     @Override
     public void close() {
         group.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);

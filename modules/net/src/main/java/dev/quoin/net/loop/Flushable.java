@@ -1,7 +1,7 @@
 package dev.quoin.net.loop;
 
-/** Something with output that waits until a batch of work is done. */
+/** Buffered output that is flushed after a batch of work. */
 public interface Flushable {
-    /** Lets go what was written; called on the event loop. */
+    /** Flushes the buffered output. Called on the event loop. */
     void flush();
 }

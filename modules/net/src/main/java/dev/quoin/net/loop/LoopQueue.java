@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What other threads have for one event loop. Many tasks in a row cost one wake-up, and connections that they write to
- * are flushed once, after all of them.
+ * The queue through which other threads submit tasks to one event loop. Consecutive tasks cost one wake-up, and the
+ * connections that they write to are flushed once, after the whole batch.
  *
- * <p>The queue has no bound of its own because what waits in it has one already: an answer belongs to a call under way,
- * of which each connection may have a limited number, and streams are told by {@code isReady} to pause. A bound here
- * could only block the caller, which may be another loop.
+ * <p>The queue is unbounded because its producers are bounded: each response belongs to an active call, each connection
+ * has a limited number of calls, and {@code isReady} applies backpressure to streams. A bound here could only block the
+ * caller, which may be another event loop.
  */
 public final class LoopQueue implements Executor {
-    /** After so many tasks the loop looks at its sockets again. */
+    /** The maximum number of tasks to run before the loop polls its sockets again. */
     private static final int BATCH = 1024;
 
     private static final int MAX_REST_MILLIS = 10;
@@ -37,12 +37,12 @@ public final class LoopQueue implements Executor {
     private final Turns misuse;
     private final Turns refusals;
 
-    // Of the event loop alone.
+    // Event loop only.
     private final ArrayList<Flushable> touched = new ArrayList<>();
     private boolean draining;
     private boolean flushScheduled;
 
-    /** For this loop, which may share its processor with others. */
+    /** Creates the queue of an event loop, which may share its processor with other loops. */
     LoopQueue(EventLoop eventLoop, int loopsPerProcessor) {
         this.eventLoop = eventLoop;
         deadlines = new DeadlineWheel(eventLoop);
@@ -59,43 +59,42 @@ public final class LoopQueue implements Executor {
                 : new Turns(eventLoop, parts * loopsPerProcessor - 1, minRestMillis, MAX_REST_MILLIS);
     }
 
-    /** The deadlines of the calls on this loop; on the loop only. */
+    /** Returns the deadline wheel for the calls on this loop. Event loop only. */
     public DeadlineWheel deadlines() {
         return deadlines;
     }
 
     /**
-     * Work for connections that have not shown yet what they are good for: an eighth of a processor's time; on the loop
-     * only.
+     * Returns the throttle for connections that are still in their handshake: 12.5% of a processor. Event loop only.
      */
     public Turns newcomers() {
         return newcomers;
     }
 
-    /** Reading of large requests: an eighth of a processor's time; on the loop only. */
+    /** Returns the throttle for reading large requests: 12.5% of a processor. Event loop only. */
     public Turns bulk() {
         return bulk;
     }
 
-    /** Work for connections that misuse their protocol: a twentieth of a processor's time; on the loop only. */
+    /** Returns the throttle for connections that abuse their protocol: 5% of a processor. Event loop only. */
     public Turns misuse() {
         return misuse;
     }
 
     /**
-     * Answers after which a connection has to end: forty a second, because a client that wants nothing else begins anew
-     * at once; on the loop only.
+     * Returns the throttle for responses that close their connection: 40 per second, because an abusive client
+     * reconnects immediately. Event loop only.
      */
     public Turns refusals() {
         return refusals;
     }
 
-    /** The loop. */
+    /** Returns the event loop. */
     public EventLoop eventLoop() {
         return eventLoop;
     }
 
-    /** Whether the caller is the loop. */
+    /** Returns true if the current thread is the event loop. */
     public boolean isCurrent() {
         return eventLoop.inEventLoop();
     }
@@ -111,7 +110,7 @@ public final class LoopQueue implements Executor {
             try {
                 eventLoop.execute(drain);
             } catch (RejectedExecutionException e) {
-                // The loop has ended, and every connection with it: there is nobody left to answer. It is not woken
+                // The loop has stopped and its connections are closed, so the task can be dropped. It is not woken
                 // again.
                 LOG.debug("a task came after the end of its event loop");
             }
@@ -143,7 +142,7 @@ public final class LoopQueue implements Executor {
         }
     }
 
-    /** Asks for a flush after the work at hand; on the event loop. */
+    /** Schedules a flush after the current batch of work. Event loop only. */
     public void touched(Flushable written) {
         touched.add(written);
         if (!draining && !flushScheduled) {
@@ -154,7 +153,7 @@ public final class LoopQueue implements Executor {
 
     private void flushTouched() {
         flushScheduled = false;
-        // By index: a flush may make others ready to be flushed.
+        // Iterate by index, because a flush may append to the list.
         for (int i = 0; i < touched.size(); i++) {
             try {
                 touched.get(i).flush();

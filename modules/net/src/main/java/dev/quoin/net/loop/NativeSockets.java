@@ -4,7 +4,7 @@ import io.netty.channel.epoll.Epoll;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Whether Netty's own sockets can be used here. Where they cannot, Java's serve, and the log says so once. */
+/** Checks whether Netty's native sockets are available. If not, logs the fallback to Java's sockets once. */
 final class NativeSockets {
     private static final Logger LOG = LoggerFactory.getLogger(NativeSockets.class);
     private static final boolean AVAILABLE = load();

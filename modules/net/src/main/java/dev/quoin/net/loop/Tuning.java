@@ -3,14 +3,14 @@ package dev.quoin.net.loop;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; AbuseIT is the load that they are for.
+ * The optimization settings of this module. Zero or false disables one. AbuseIT is the workload that they target.
  *
- * @param newcomerShare handshakes and greetings get one in so many parts of a processor's time. Connected clients wait
- *     less; many new ones connect more slowly
- * @param bulkShare the same for large requests in JSON. Other clients wait less; such a request takes longer
- * @param misuseShare the same for connections that misuse their protocol. Other clients wait less; frames are counted
- * @param refusalRestMillis the pause between answers that end a connection. A client that begins anew at once costs
- *     less; a refusal comes later
+ * @param newcomerShare handshakes get 1/n of a processor. Connected clients wait less; bursts of new clients connect
+ *     more slowly
+ * @param bulkShare large JSON requests get 1/n of a processor. Other clients wait less; such a request takes longer
+ * @param misuseShare abusive connections get 1/n of a processor. Other clients wait less; frames must be counted
+ * @param refusalRestMillis the pause between responses that close a connection. A client that reconnects immediately
+ *     costs less; refusals are delayed
  */
 record Tuning(int newcomerShare, int bulkShare, int misuseShare, int refusalRestMillis) {
     /** Reads the knobs. */

@@ -5,14 +5,12 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Expensive work of an event loop, one piece at a time: after each, the loop belongs to others for a multiple of the
- * time that the piece took. So however much of it there is, the loop's other connections wait for one piece at most. On
- * the event loop only.
+ * Runs the expensive tasks of an event loop one at a time. After each task it pauses for a multiple of the time that
+ * the task took, so the loop's other connections wait for at most one task, however many are queued. Event loop only.
  *
- * <p>Limits at which a connection ends do not help against misuse: whoever is cut off begins anew, and each beginning
- * has its cost.
+ * <p>Closing a connection at a limit does not stop abuse: the client reconnects, and each new connection has a cost.
  *
- * <p>The newest goes first. Where more comes than can be done, the oldest have waited in vain already.
+ * <p>The newest task runs first, because under overload the oldest have already waited too long to be useful.
  */
 public final class Turns {
     private final EventLoop loop;
@@ -25,11 +23,11 @@ public final class Turns {
     private boolean running;
 
     /**
-     * For this loop.
+     * Creates a throttle for an event loop.
      *
-     * @param rest how much longer others have the loop than this work
-     * @param minRestMillis the rest is no shorter, because to wait for a turn has a cost too
-     * @param maxRestMillis the rest is no longer, because a young node needs long for everything
+     * @param rest the pause after a task, as a multiple of the task's duration
+     * @param minRestMillis the minimum pause, because scheduling a task has a cost too
+     * @param maxRestMillis the maximum pause, because every task is slow while the JVM warms up
      */
     Turns(EventLoop loop, int rest, int minRestMillis, int maxRestMillis) {
         this.loop = loop;
@@ -38,7 +36,7 @@ public final class Turns {
         maxRestNanos = TimeUnit.MILLISECONDS.toNanos(maxRestMillis);
     }
 
-    /** Does a piece of work now or later. */
+    /** Runs a task now, or queues it ahead of the waiting tasks. */
     public void take(Runnable piece) {
         if (!running && waiting.isEmpty() && System.nanoTime() - free >= 0) {
             run(piece);
@@ -48,15 +46,15 @@ public final class Turns {
         }
     }
 
-    /** Does the next part of a piece that has had a turn, after all others that wait. */
+    /** Queues the continuation of a task after all waiting tasks. */
     public void goOn(Runnable piece) {
         waiting.addLast(piece);
         scheduleNext();
     }
 
-    /** Takes back a piece of work that has not been done. */
+    /** Removes a task that has not run yet. */
     public void forget(Runnable piece) {
-        // From the end: the oldest are those who give up.
+        // Search from the end: the oldest tasks are the ones that time out.
         waiting.removeLastOccurrence(piece);
     }
 

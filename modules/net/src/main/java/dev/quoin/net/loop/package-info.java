@@ -1,4 +1,4 @@
-/** Event loops, and how work of other threads reaches them: one queue, one wake-up and one flush for many answers. */
+/** Event loops and the handoff of work from other threads: one queue, one wake-up and one flush for many responses. */
 @NullMarked
 package dev.quoin.net.loop;
 

@@ -1,12 +1,13 @@
 package dev.quoin.net.protocol;
 
-/** A protocol over HTTP/2, whose connections may bring requests that are not its own. */
+/** A protocol over HTTP/2 whose connections may also carry requests for another protocol. */
 public interface CarriesHttp extends ConnectionProtocol {
     /**
-     * Names the protocol of the same port that such requests are for. Called at most once, before the first connection.
+     * Sets the protocol of the same port that handles the other requests. Called at most once, before the first
+     * connection.
      *
-     * @param http installs itself on a channel of its own for each request, through which the objects of Netty's
-     *     {@code HttpObject} go, not bytes
+     * @param http is installed on a separate channel for each request; that channel carries Netty {@code HttpObject}
+     *     instances instead of bytes
      */
     void carry(ConnectionProtocol http);
 }

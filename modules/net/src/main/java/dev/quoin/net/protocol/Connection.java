@@ -6,20 +6,20 @@ import io.netty.handler.ssl.SslHandler;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** A connection whose first bytes have come, as the protocol gets it that will serve it. */
+/** A connection whose first bytes have arrived, as it is handed to the protocol that serves it. */
 public final class Connection {
     private final Channel channel;
-    /** What tells who the client is. */
+    /** The network channel, which supplies the client's address and certificates. */
     private final Channel outer;
 
     private final LoopQueue loop;
     private final Runnable established;
 
     /**
-     * A connection on its way to its protocol.
+     * Creates a connection to hand to a protocol.
      *
      * @param loop the queue of the channel's event loop
-     * @param established runs when the protocol says that the client has shown to be one
+     * @param established runs when the protocol reports that the client has completed its handshake
      */
     public Connection(Channel channel, LoopQueue loop, Runnable established) {
         this(channel, channel, loop, established);
@@ -32,40 +32,40 @@ public final class Connection {
         this.established = established;
     }
 
-    /** A connection inside this one, of the same client, on the same event loop. */
+    /** Returns a connection nested in this one, with the same client and event loop. */
     public Connection inside(Channel inner) {
         return new Connection(inner, outer, loop, established);
     }
 
-    /** The channel. */
+    /** Returns the channel. */
     public Channel channel() {
         return channel;
     }
 
-    /** The queue through which other threads reach the connection's event loop. */
+    /** Returns the queue through which other threads reach the connection's event loop. */
     public LoopQueue loop() {
         return loop;
     }
 
-    /** The client's address for logs, as {@code host:port}; {@code @} for one on a Unix domain socket. */
+    /** Returns the client's address for logs: {@code host:port}, or {@code @} on a Unix domain socket. */
     public String remoteAddress() {
         return RemoteEnd.address(outer);
     }
 
-    /** The verified certificates that the client has shown, its own first; none in clear text. */
+    /** Returns the client's verified certificate chain, leaf first, or an empty list for plaintext. */
     public List<X509Certificate> certificates() {
         return RemoteEnd.certificates(outer);
     }
 
-    /** Whether the connection is encrypted. */
+    /** Returns true if the connection uses TLS. */
     public boolean tls() {
         return outer.pipeline().get(SslHandler.class) != null;
     }
 
     /**
-     * Says that the client has shown to be one, by its first request for example. Until then the connection counts as
-     * being in its handshake, of which there may be only so many, and is cut off after the handshake's time. On the
-     * event loop; may be repeated.
+     * Reports that the remote end has proved to be a client, for example by its first request. Until then the
+     * connection counts toward the limit on pending handshakes, and is closed after the handshake timeout. Event loop
+     * only; idempotent.
      */
     public void established() {
         established.run();

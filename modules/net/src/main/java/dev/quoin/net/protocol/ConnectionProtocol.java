@@ -6,42 +6,38 @@ import io.netty.channel.Channel;
 import java.util.List;
 
 /**
- * A protocol as one port serves it. Several of them share the port: the listener reads the first bytes of each
- * connection, asks every protocol whether they are its own, and hands the connection to the first that says yes.
+ * A protocol as served on one port. Several protocols share the port: the listener offers the first bytes of each
+ * connection to them in order, and hands the connection to the first one that recognizes the bytes.
  */
 public interface ConnectionProtocol extends AutoCloseable {
-    /** The protocol's name for people, as it stands behind "this port speaks": {@code gRPC over HTTP/2}. */
+    /** Returns the human-readable name that follows "this port speaks", such as {@code gRPC over HTTP/2}. */
     String title();
 
-    /** The names by which TLS clients ask for this protocol (ALPN), {@code h2} for example. */
+    /** Returns the ALPN names by which TLS clients request this protocol, such as {@code h2}. */
     List<String> applicationProtocols();
 
     /** Called once, before the first connection. */
     default void start(EventLoops loops) {}
 
     /**
-     * Tells whether a connection is this protocol's. Called on the connection's event loop, again with each further
-     * byte while the answer is {@link Detection#MORE}; must not block, and must not move the indexes of the buffer. An
-     * answer must be reached within 256 bytes.
+     * Determines whether a connection uses this protocol. Called on the connection's event loop, and again as more
+     * bytes arrive while the result is {@link Detection#MORE}. Must not block, must not move the buffer's indexes, and
+     * must decide within 256 bytes.
      *
-     * @param first all bytes that have come so far, at least one, behind TLS where there is TLS
+     * @param first all bytes received so far (at least one), decrypted if the connection uses TLS
      */
     Detection detect(ByteBuf first);
 
     /**
-     * Takes a connection over: adds its handlers at the end of the channel's pipeline. Called on the connection's event
-     * loop. The handlers then get all bytes of {@code first} that this method has not read, and everything that
-     * follows.
+     * Takes over a connection by adding handlers at the end of the channel's pipeline. Called on the connection's event
+     * loop. The handlers then receive the bytes of {@code first} that this method has not read, and all later input.
      */
     void install(Connection connection, ByteBuf first);
 
-    /**
-     * Ends one of its connections politely: lets what is under way finish, then closes. Called on the connection's
-     * event loop.
-     */
+    /** Closes a connection gracefully, after its active requests finish. Called on the connection's event loop. */
     void drain(Channel channel);
 
-    /** Gives back what the protocol holds besides its connections, all of which have ended by now. */
+    /** Releases the protocol's resources. All of its connections have already closed. */
     @Override
     default void close() {}
 }

@@ -1,11 +1,11 @@
 package dev.quoin.net.protocol;
 
-/** The answer of a protocol to the first bytes of a connection. */
+/** The result of matching the first bytes of a connection against a protocol. */
 public enum Detection {
-    /** The bytes are this protocol's. */
+    /** The bytes belong to this protocol. */
     YES,
-    /** The bytes are not this protocol's, whatever follows. */
+    /** The bytes do not belong to this protocol, whatever follows. */
     NO,
-    /** The bytes may be this protocol's; more of them will show it. */
+    /** More bytes are needed to decide. */
     MORE
 }

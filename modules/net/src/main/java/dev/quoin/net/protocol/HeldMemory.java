@@ -2,30 +2,34 @@ package dev.quoin.net.protocol;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The memory that all unfinished requests of a port may take up together. Safe for use by any thread. */
+/** The memory budget for all incomplete requests of a port. Thread-safe. */
 public final class HeldMemory {
     private final long most;
     private final AtomicLong held = new AtomicLong();
 
-    /** @param most bytes */
+    /**
+     * Creates a budget.
+     *
+     * @param most the limit in bytes
+     */
     public HeldMemory(long most) {
         this.most = most;
     }
 
-    /** Begins to count for one holder, who holds nothing yet. */
+    /** Returns a new, empty share of the budget. */
     public Share share() {
         return new Share();
     }
 
-    /** What one of them holds. For one thread. */
+    /** The usage of one holder. Not thread-safe. */
     public final class Share {
         private long mine;
 
         private Share() {}
 
         /**
-         * Holds so many bytes from now on, in place of what it held; false when this is too much for all together. It
-         * counts all the same, until less is held.
+         * Sets the usage of this share. Returns false if it grew and the total exceeds the limit. The usage is recorded
+         * even then, until the caller lowers it.
          */
         public boolean hold(long bytes) {
             long more = bytes - mine;

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** Reads from a channel who is at its other end. */
+/** Reads the address and certificates of a channel's remote end. */
 public final class RemoteEnd {
     private RemoteEnd() {}
 
-    /** The address for logs. A client on a Unix domain socket has no address of its own. */
+    /** Returns the remote address for logs, or {@code @} for a Unix domain socket, whose clients have no address. */
     public static String address(Channel channel) {
         if (!(channel.remoteAddress() instanceof InetSocketAddress inet)) {
             return "@";
@@ -23,7 +23,7 @@ public final class RemoteEnd {
         return (inet.getAddress() instanceof Inet6Address ? "[" + host + "]" : host) + ":" + inet.getPort();
     }
 
-    /** The verified certificates that the client has shown, its own first; none in clear text. */
+    /** Returns the client's verified certificate chain, leaf first, or an empty list for plaintext. */
     public static List<X509Certificate> certificates(Channel channel) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls == null) {

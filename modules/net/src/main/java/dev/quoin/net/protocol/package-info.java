@@ -1,5 +1,5 @@
 /**
- * The contract of a protocol that shares a port with others: it recognises its connections by their first bytes, and
+ * The contract of a protocol that shares a port with others: it recognizes its connections by their first bytes, and
  * serves them.
  */
 @NullMarked

@@ -11,7 +11,7 @@ import java.net.SocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 
-/** A listen URL that is bound. The file of a Unix domain socket exists as long as the socket does. */
+/** A bound listen URL. The file of a Unix domain socket exists as long as the socket does. */
 public final class BoundSocket implements AutoCloseable {
     private final ListenUrl listen;
     private final Channel channel;
@@ -21,18 +21,19 @@ public final class BoundSocket implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Prepares for the connections of an address. */
+    /** Configures the handling of connections to an address. */
     @FunctionalInterface
     public interface Setup {
-        /** A bootstrap without group and channel. */
+        /** Returns a bootstrap whose group and channel are not set yet. */
         ServerBootstrap bootstrap(ListenUrl listen);
     }
 
     /**
      * Binds a URL.
      *
-     * @param tlsConfigured whether there is a certificate to show
-     * @throws dev.quoin.api.transport.TransportException naming the URL and why it cannot be bound
+     * @param tlsConfigured whether a certificate is configured
+     * @throws dev.quoin.api.transport.TransportException if the URL cannot be bound; the message gives the URL and the
+     *     reason
      */
     public static BoundSocket bind(URI url, EventLoops loops, boolean tlsConfigured, Setup setup) {
         ListenAddress address = ListenAddress.of(url);
@@ -56,14 +57,14 @@ public final class BoundSocket implements AutoCloseable {
         return new BoundSocket(listen, bound.channel());
     }
 
-    /** The address bound. A Unix domain socket has its path as host name, and port 0. */
+    /** Returns the bound address. For a Unix domain socket, the host name is its path and the port is 0. */
     public InetSocketAddress boundAddress() {
         return channel.localAddress() instanceof InetSocketAddress inet
                 ? inet
                 : InetSocketAddress.createUnresolved(listen.path(), 0);
     }
 
-    /** Takes no more connections; those there are stay. */
+    /** Stops accepting connections. Existing connections stay open. */
     @Override
     public void close() {
         channel.close().awaitUninterruptibly();

@@ -11,9 +11,13 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A URL to bind, and the words for what goes wrong with it. */
+/** A URL to bind, with the error messages for bind failures. */
 record ListenAddress(ListenUrl listen) {
-    /** @throws TransportException for a scheme that is not one to listen with */
+    /**
+     * Parses a listen URL.
+     *
+     * @throws TransportException if the scheme is not supported for listening
+     */
     static ListenAddress of(URI url) {
         if (!ListenUrl.isOne(url)) {
             throw new TransportException(
@@ -22,7 +26,7 @@ record ListenAddress(ListenUrl listen) {
         return new ListenAddress(ListenUrl.of(url));
     }
 
-    /** The address to bind. */
+    /** Returns the socket address to bind. */
     SocketAddress resolve(boolean epoll) {
         if (listen.unix()) {
             return epoll ? new DomainSocketAddress(listen.path()) : UnixDomainSocketAddress.of(Path.of(listen.path()));
@@ -34,7 +38,7 @@ record ListenAddress(ListenUrl listen) {
         return address;
     }
 
-    /** The failure to bind, in the words that Go has for it, which operators of etcd know and search for. */
+    /** Returns a bind failure in Go's wording, which etcd operators know and search for. */
     TransportException bindFailure(Throwable cause) {
         String where =
                 listen.unix() ? "unix " + listen.path() : "tcp " + listen.url().getRawAuthority();
@@ -43,7 +47,7 @@ record ListenAddress(ListenUrl listen) {
         return failure("listen " + where + ": bind: " + reason.toLowerCase(Locale.ROOT), cause);
     }
 
-    /** A failure that names the URL. */
+    /** Returns an exception whose message includes the URL. */
     TransportException failure(String reason, @Nullable Throwable cause) {
         String message = "cannot listen on " + listen.url() + ": " + reason;
         return cause == null ? new TransportException(message) : new TransportException(message, cause);

@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/** The files by which Unix domain sockets are found. */
+/** Manages the files of Unix domain sockets. */
 final class SocketFiles {
     private SocketFiles() {}
 
     /**
-     * A socket file of a process that has ended blocks its name and is removed; one on which somebody answers is in
-     * use, and so is the name of anything else. To be done ahead of binding, because Netty's own sockets remove
-     * whatever has the name.
+     * Removes a stale socket file left by a dead process. Fails with "address already in use" if the socket accepts
+     * connections or the file is not a socket. Must run before binding, because Netty's native sockets delete any file
+     * at the path.
      */
     static void free(ListenAddress address, Path path) {
         if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && (isAnswered(path) || !delete(path))) {
@@ -31,10 +31,10 @@ final class SocketFiles {
         }
     }
 
-    /** Removes a socket file; false for anything else. */
+    /** Deletes a socket file. Returns false for any other kind of file. */
     static boolean delete(Path path) {
         try {
-            // Only a socket: neither a regular file nor a folder is ever removed here.
+            // Never delete a regular file or a directory.
             Object mode = Files.getAttribute(path, "unix:mode");
             boolean socket = mode instanceof Integer bits && (bits & 0170000) == 0140000;
             return socket && Files.deleteIfExists(path);

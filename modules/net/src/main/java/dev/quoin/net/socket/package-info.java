@@ -1,4 +1,4 @@
-/** Sockets that listen, on TCP and on Unix domain sockets. */
+/** Listening sockets, for TCP and Unix domain sockets. */
 @NullMarked
 package dev.quoin.net.socket;
 

@@ -24,28 +24,32 @@ import java.util.Arrays;
 import java.util.List;
 import javax.net.ssl.SSLException;
 
-/** Makes contexts of material. */
+/** Builds SSL contexts from TLS material. */
 final class ContextMaker {
     /**
-     * For so long a client may take up a session again without a whole handshake. The judge of certificates is not
-     * asked then, so a certificate that expires meanwhile still counts. What changes otherwise is new material, and
-     * under that no session of the old is taken up.
+     * The time for which a client may resume a session without a full handshake. Resumption skips the trust manager, so
+     * a certificate that expires in this time is still accepted. Any other change produces new material, which does not
+     * resume earlier sessions.
      */
     private static final Duration SESSION = Duration.ofMinutes(5);
 
-    /** BoringSSL signs with no larger curve, and not with Ed25519; etcd's own certificates have P-521. */
+    /** BoringSSL cannot sign with a larger curve or with Ed25519. etcd's own certificates use P-521. */
     private static final int LARGEST_CURVE_BITS = 384;
 
     static {
-        // Java's own TLS lets clients of TLS 1.2 ask for one handshake after the other; BoringSSL does not. Whoever
-        // sets the property decides.
+        // Unlike BoringSSL, Java's TLS lets TLS 1.2 clients renegotiate without limit. An explicit value of the
+        // property takes precedence.
         String property = "jdk.tls.rejectClientInitiatedRenegotiation";
         System.setProperty(property, System.getProperty(property, "true"));
     }
 
     private ContextMaker() {}
 
-    /** @param java whether it must be Java's own TLS */
+    /**
+     * Builds a server context.
+     *
+     * @param java true to force Java's TLS implementation
+     */
     static SslContext server(TlsMaterial material, List<String> protocols, boolean java) throws SSLException {
         SslContextBuilder builder = SslContextBuilder.forServer(
                         material.own().key(), material.own().chain().toArray(new X509Certificate[0]))
@@ -54,7 +58,7 @@ final class ContextMaker {
                 .sessionTimeout(SESSION.toSeconds());
         SslContext context = build(builder, material, protocols, java);
         if (context instanceof OpenSslServerContext openSsl) {
-            // Without keys of its own OpenSSL gives out no tickets here.
+            // OpenSSL issues no session tickets here without explicit keys.
             openSsl.sessionContext().setTicketKeys(ticketKey());
         }
         return context;
@@ -71,7 +75,11 @@ final class ContextMaker {
                 Arrays.copyOfRange(random, hmac, random.length));
     }
 
-    /** @param java whether it must be Java's own TLS */
+    /**
+     * Builds a client context.
+     *
+     * @param java true to force Java's TLS implementation
+     */
     static SslContext client(TlsMaterial material, List<String> protocols, boolean java) throws SSLException {
         SslContextBuilder builder = SslContextBuilder.forClient()
                 .keyManager(
@@ -103,11 +111,11 @@ final class ContextMaker {
         return NativeTls.isAvailable()
                 && isNative(material.own().chain().getFirst())
                 && isNative(material.dialling().chain().getFirst())
-                // Who has an authority of such a kind will have others' certificates of it too.
+                // A CA with an unsupported key type probably issues certificates of that type too.
                 && Arrays.stream(material.clients().getAcceptedIssuers()).allMatch(ContextMaker::isNative);
     }
 
-    /** Whether the native library takes a certificate, whoever shows it. */
+    /** Returns true if the native library supports the certificate's key type, on either side of a connection. */
     static boolean isNative(X509Certificate certificate) {
         return switch (certificate.getPublicKey()) {
             case ECPublicKey curve -> curve.getParams().getOrder().bitLength() <= LARGEST_CURVE_BITS;

@@ -6,20 +6,18 @@ import java.util.List;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The context of one direction and one library, made anew when its material has changed. Safe for use by any thread.
- */
+/** Caches the context for one direction and one TLS library, and rebuilds it if the material changes. Thread-safe. */
 final class Contexts {
     private final Maker maker;
     private @Nullable Made latest;
 
-    /** Makes a context. */
+    /** Builds a context. */
     @FunctionalInterface
     interface Maker {
         SslContext make(TlsMaterial material, List<String> protocols) throws SSLException;
     }
 
-    /** A context and what it was made of. */
+    /** A context and the inputs from which it was built. */
     private record Made(SslContext context, long version, List<String> protocols) {}
 
     Contexts(Maker maker) {

@@ -4,7 +4,7 @@ import io.netty.handler.ssl.OpenSsl;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Whether BoringSSL can be used here. Where it cannot, Java's own TLS serves, and the log says so once. */
+/** Checks whether BoringSSL is available. If not, logs the fallback to Java's TLS once. */
 final class NativeTls {
     private static final Logger LOG = LoggerFactory.getLogger(NativeTls.class);
     private static final boolean AVAILABLE = load();

@@ -8,10 +8,10 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Other ends with whom the next handshake is made by Java's TLS. The native library is faster, but takes no certificate
- * whose key is of Ed25519 or on the curve P-521, and nobody says so: a client with such a certificate shows none, a
- * server finds no way to sign, and some just close. So after a handshake that ends like this Java's TLS has its turn,
- * and keeps it where a certificate of those kinds is shown then. Safe for use by any thread.
+ * Tracks the remote ends whose next handshake uses Java's TLS. The native library is faster, but does not support
+ * Ed25519 or P-521 keys, and the failure is not explicit: a client with such a certificate presents none, a server
+ * finds no signature algorithm, and some just close. After such a failure the next handshake uses Java's TLS, which
+ * stays in use if the remote end then presents such a certificate. Thread-safe.
  */
 final class OtherEnds {
     private static final int MOST = 1024;
@@ -19,12 +19,12 @@ final class OtherEnds {
     private static final Pattern UNTAKEN = Pattern.compile("PEER_DID_NOT_RETURN_A_CERTIFICATE|ALERT_HANDSHAKE_FAILURE"
             + "|ALERT_INTERNAL_ERROR|ALERT_ILLEGAL_PARAMETER|NO_COMMON_SIGNATURE|CERTIFICATE_REQUIRED");
 
-    /** Whether each has shown such a certificate. The first is forgotten first. */
+    /** Maps each remote end to whether it has presented such a certificate. The oldest entry is evicted first. */
     private final SequencedMap<Object, Boolean> ends = new LinkedHashMap<>();
 
     private volatile boolean any;
 
-    /** Whether Java's TLS has its turn with this end. */
+    /** Returns true if the next handshake with this remote end must use Java's TLS. */
     boolean needJava(Object end) {
         if (!any) {
             return false;
@@ -34,11 +34,11 @@ final class OtherEnds {
         }
     }
 
-    /** A handshake has failed. */
+    /** Records a failed handshake. */
     void failed(Object end, boolean java, @Nullable Throwable cause) {
         synchronized (ends) {
             if (java) {
-                // Whoever closes has not said that it shows nothing.
+                // A closed connection does not prove that the peer has no certificate.
                 if (!isClosed(cause)) {
                     ends.remove(end, false);
                 }
@@ -53,10 +53,9 @@ final class OtherEnds {
     }
 
     /**
-     * A handshake by Java's TLS has succeeded.
+     * Records a successful handshake with Java's TLS.
      *
-     * @param isNative whether the native library would have taken the certificate too; several may come from one
-     *     address
+     * @param isNative whether the native library also supports the certificate; one address may have several clients
      */
     void succeeded(Object end, boolean isNative) {
         synchronized (ends) {

@@ -19,9 +19,9 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
- * TLS for one side of a member: for those who connect, and for connections that the member dials. The authenticator is
- * asked for its material at every handshake, and a context is made anew when the material has changed; connections that
- * exist stay as they are. Safe for use by any thread.
+ * The TLS contexts for one side of a member, for both inbound and outbound connections. Each handshake gets the current
+ * material from the authenticator, and the context is rebuilt if the material has changed. Existing connections are not
+ * affected. Thread-safe.
  */
 public final class TlsContexts {
     private final Authenticator authenticator;
@@ -35,15 +35,15 @@ public final class TlsContexts {
             new Contexts((material, protocols) -> ContextMaker.client(material, protocols, true));
     private final OtherEnds ends = new OtherEnds();
 
-    /** Contexts for one side of a member that use the native library where it can be. */
+    /** Creates the contexts for one side of a member, using the native library if possible. */
     public TlsContexts(Authenticator authenticator, Authenticator.Listener side) {
         this(authenticator, side, true);
     }
 
     /**
-     * Contexts for one side of a member.
+     * Creates the contexts for one side of a member.
      *
-     * @param nativeTls whether the native library is used where it can be
+     * @param nativeTls whether to use the native library if possible
      */
     public TlsContexts(Authenticator authenticator, Authenticator.Listener side, boolean nativeTls) {
         this.authenticator = authenticator;
@@ -51,27 +51,28 @@ public final class TlsContexts {
         this.nativeTls = nativeTls;
     }
 
-    /** Whether there is material at all. */
+    /** Returns true if TLS material is configured. */
     public boolean isConfigured() {
         return authenticator.tls(side).isPresent();
     }
 
     /**
-     * The context for whoever connects next. {@link #accepting} also knows who cannot speak with the native library.
+     * Returns the context for the next inbound connection. Unlike {@link #accepting}, it does not account for clients
+     * that the native library cannot serve.
      *
-     * @param applicationProtocols what is spoken here, the preferred first
-     * @throws SSLException where the material of the moment cannot serve
+     * @param applicationProtocols the ALPN names to offer, in order of preference
+     * @throws SSLException if the current material is unusable
      */
     public SslContext server(List<String> applicationProtocols) throws SSLException {
         return (nativeTls ? server : javaServer).of(material(), applicationProtocols);
     }
 
-    /** The context for whoever is dialled next, without what {@link #dialling} knows of the other side. */
+    /** Returns the context for the next outbound connection, without the per-peer fallback of {@link #dialling}. */
     public SslContext client(List<String> applicationProtocols) throws SSLException {
         return (nativeTls ? client : javaClient).of(material(), applicationProtocols);
     }
 
-    /** TLS for somebody who has connected. */
+    /** Returns the TLS handler for an inbound connection. */
     public SslHandler accepting(Channel channel, List<String> applicationProtocols) throws SSLException {
         Object end = channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getAddress() : side;
         boolean java = !nativeTls || ends.needJava(end);
@@ -83,7 +84,7 @@ public final class TlsContexts {
                 java);
     }
 
-    /** TLS for a connection to a URL: the side's own certificate is shown there too. */
+    /** Returns the TLS handler for an outbound connection to a URL. It presents this side's certificate too. */
     public SslHandler dialling(Channel channel, URI url, List<String> applicationProtocols) throws SSLException {
         boolean java = !nativeTls || ends.needJava(url);
         SslContext context = (java ? javaClient : client).of(material(), applicationProtocols);
@@ -124,12 +125,14 @@ public final class TlsContexts {
         return context;
     }
 
-    /** Asks whether a connection may stay whose handshake has succeeded; empty where it may. */
+    /**
+     * Asks the authenticator to admit a connection after a successful handshake. The result is empty if it is admitted.
+     */
     public CompletionStage<Optional<String>> admit(List<X509Certificate> chain, InetAddress remote) {
         return authenticator.admit(side, chain, remote);
     }
 
-    /** The word for the side in logs: {@code client}. */
+    /** Returns the name of the side for logs, such as {@code client}. */
     public String sideName() {
         return side.name().toLowerCase(Locale.ROOT);
     }

@@ -8,19 +8,19 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Says in one line why a handshake failed, in Go's words where the libraries have only codes. */
+/** Describes a handshake failure in one line, using Go's wording for the libraries' error codes. */
 public final class TlsFailure {
     private static final int MAX_DEPTH = 10;
 
-    /** What the other side did not like, in the words of either library. */
+    /** Matches an alert from the remote end, in the format of either library. */
     private static final Pattern ALERT =
             Pattern.compile("(?:(?:SSLV3|TLSV1)_ALERT_|TLSV1_(?=CERTIFICATE|UNRECOGNIZED)|fatal alert: )([A-Za-z_]+)");
 
     private TlsFailure() {}
 
     /**
-     * Why a connection failed: the reason of its handshake where that is why, else what the failure says. What wraps a
-     * failure often says less than its cause.
+     * Returns the reason for a connection failure: the handshake error if there is one, or else the exception's
+     * message. Prefers the message of a cause, because wrappers are often less specific.
      */
     public static String text(Throwable failure) {
         String reason = reason(failure);
@@ -36,7 +36,7 @@ public final class TlsFailure {
                 : failure.getClass().getSimpleName();
     }
 
-    /** What the last of the causes says that says anything. */
+    /** Returns the message of the innermost cause that has one. */
     private static @Nullable String innermost(Throwable failure) {
         String said = null;
         Throwable cause = failure;
@@ -47,7 +47,7 @@ public final class TlsFailure {
         return said;
     }
 
-    /** The reason; null where a failure has nothing to do with TLS. */
+    /** Returns the reason for a TLS failure, or null if the failure is unrelated to TLS. */
     public static @Nullable String reason(Throwable failure) {
         boolean tls = false;
         Throwable cause = failure;

@@ -1,4 +1,4 @@
-/** TLS for listeners and for those who dial, made anew when certificates change. */
+/** TLS contexts for inbound and outbound connections, rebuilt when certificates change. */
 @NullMarked
 package dev.quoin.net.tls;
 

@@ -16,20 +16,20 @@ class SharedPlacesTest {
     private final SharedPlaces places = new SharedPlaces(List.of(CLEAR, TLS, OTHER, ANY));
 
     @Test
-    void aPlaceIsBoundByItsUrlWithTls() {
+    void bindsSharedAddressWithTlsUrl() {
         assertThat(places.first(CLEAR)).isEqualTo(TLS);
         assertThat(places.first(TLS)).isEqualTo(TLS);
         assertThat(places.first(OTHER)).isEqualTo(OTHER);
     }
 
     @Test
-    void clearTextIsSpokenWhereAUrlSaysSo() {
+    void servesPlaintextIfAnyUrlRequestsIt() {
         assertThat(places.hasClearText(TLS)).isTrue();
         assertThat(new SharedPlaces(List.of(TLS, OTHER)).hasClearText(TLS)).isFalse();
     }
 
     @Test
-    void aPortThatTheSystemChoosesIsNeverShared() {
+    void neverSharesEphemeralPort() {
         assertThat(SharedPlaces.of(ANY)).isNotEqualTo(SharedPlaces.of(ANY));
         assertThat(SharedPlaces.of(URI.create("unix://a.sock")))
                 .isEqualTo(SharedPlaces.of(URI.create("unixs://a.sock")));

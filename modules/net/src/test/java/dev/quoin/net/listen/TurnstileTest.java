@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What arrives on an expensive connection waits for its turn, and nothing more is read meanwhile. */
+/** Tests that the input of an expensive connection waits for a time slice, and that reading pauses meanwhile. */
 class TurnstileTest {
     private static final int PIECE = 4096;
 
@@ -28,12 +28,12 @@ class TurnstileTest {
         return Unpooled.buffer(size).writeZero(size);
     }
 
-    /** Nothing runs on the loop yet. */
+    /** Delivers bytes without running the loop's tasks. */
     private void arrive(ByteBuf bytes) {
         channel.pipeline().fireChannelRead(bytes);
     }
 
-    /** Lets time pass until nothing waits, and returns the sizes that came through. */
+    /** Advances time until no data is held, and returns the sizes of the chunks that were passed on. */
     private List<Integer> passed() {
         List<Integer> sizes = new ArrayList<>();
         for (int turn = 0; turn < 10; turn++) {
@@ -48,7 +48,7 @@ class TurnstileTest {
     }
 
     @Test
-    void muchComesInPieces() {
+    void splitsLargeInputIntoChunks() {
         arrive(bytes(2 * PIECE + 1));
         assertThat(channel.config().isAutoRead()).isFalse();
         assertThat(passed()).containsExactly(PIECE, PIECE, 1);
@@ -56,7 +56,7 @@ class TurnstileTest {
     }
 
     @Test
-    void whatWaitsGoesOnWhenItLeaves() {
+    void passesOnHeldDataWhenRemoved() {
         arrive(bytes(2 * PIECE));
         turnstile.leave();
         assertThat(passed()).containsExactly(PIECE, PIECE);
@@ -64,7 +64,7 @@ class TurnstileTest {
     }
 
     @Test
-    void whoIsTurnedAwayIsClosedALittleLater() {
+    void closesRejectedConnectionAfterDelay() {
         ByteBuf held = bytes(1);
         arrive(held);
         turnstile.turnAway();

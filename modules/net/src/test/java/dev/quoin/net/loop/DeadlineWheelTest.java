@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Deadlines come, none too early, and not those that were dropped. */
+/** Tests that deadlines fire, never early, and not after they are canceled. */
 final class DeadlineWheelTest {
     private final DefaultEventLoop loop = new DefaultEventLoop();
     private final DeadlineWheel wheel = new DeadlineWheel(loop);
@@ -22,13 +22,13 @@ final class DeadlineWheelTest {
     }
 
     @Test
-    void allThatStandExpireAndNoneBeforeItsTime() throws Exception {
+    void activeDeadlinesExpireButNeverEarly() throws Exception {
         CompletableFuture<List<String>> done = new CompletableFuture<>();
         loop.execute(() -> watch(done, new Random(7)));
         assertThat(done.get(60, TimeUnit.SECONDS)).isEmpty();
     }
 
-    /** Some that expire, of which each drops another; some that stand for an hour. */
+    /** Adds deadlines that expire and each cancel another, and deadlines that are an hour away. */
     private void watch(CompletableFuture<List<String>> done, Random random) {
         List<String> wrong = new ArrayList<>();
         int[] open = {500};
@@ -55,7 +55,7 @@ final class DeadlineWheelTest {
     }
 
     @Test
-    void entriesOfOneMomentMayDropEachOther() throws Exception {
+    void entriesOfSameTickMayCancelEachOther() throws Exception {
         CompletableFuture<Integer> done = new CompletableFuture<>();
         loop.execute(() -> {
             long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(50);

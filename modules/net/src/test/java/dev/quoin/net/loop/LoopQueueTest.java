@@ -39,14 +39,14 @@ class LoopQueueTest {
     }
 
     @Test
-    void whatIsWrittenOnTheLoopIsFlushedToo() {
+    void flushesWritesMadeOnTheLoop() {
         queue.touched(connection);
         assertThat(done).isEmpty();
         channel.runPendingTasks();
         assertThat(done).containsExactly("flush");
     }
 
-    /** Is logged without a stack trace. */
+    /** An exception that is logged without a stack trace. */
     private static final class QuietException extends RuntimeException {
         private static final long serialVersionUID = 1;
 

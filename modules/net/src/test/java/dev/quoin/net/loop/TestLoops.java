@@ -6,7 +6,7 @@ import io.netty.channel.EventLoop;
 public final class TestLoops {
     private TestLoops() {}
 
-    /** The queue of a loop that has a processor to itself. */
+    /** Returns a queue for a loop that has a processor to itself. */
     public static LoopQueue of(EventLoop loop) {
         return new LoopQueue(loop, 1);
     }

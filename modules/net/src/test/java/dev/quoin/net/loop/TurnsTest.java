@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Expensive work comes piece by piece, the newest first, with the loop's other work between. */
+/** Tests that expensive tasks run one at a time, newest first, interleaved with the loop's other work. */
 final class TurnsTest {
     private final DefaultEventLoop loop = new DefaultEventLoop();
     private final List<String> done = new ArrayList<>();
@@ -22,7 +22,7 @@ final class TurnsTest {
     }
 
     @Test
-    void othersAreServedBetweenTwoPieces() throws Exception {
+    void runsOtherWorkBetweenThrottledTasks() throws Exception {
         loop.execute(() -> {
             Turns turns = new Turns(loop, 3, 0, 10);
             Runnable gaveUp = () -> done.add("who gave up");

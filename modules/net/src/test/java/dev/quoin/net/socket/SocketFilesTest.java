@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The name of a dead process's socket is taken over, and no other file is ever removed. */
+/** Tests that a stale socket file is removed, and that no other file is. */
 class SocketFilesTest {
     @TempDir
     private Path folder;
@@ -37,7 +37,7 @@ class SocketFilesTest {
     }
 
     @Test
-    void aSocketWithoutAProcessIsRemoved() throws IOException {
+    void removesStaleSocket() throws IOException {
         Path file = folder.resolve("a.sock");
         bind(file).close();
         assertThat(file).exists();
@@ -47,7 +47,7 @@ class SocketFilesTest {
     }
 
     @Test
-    void aSocketOnWhichSomebodyAnswersStays() throws IOException {
+    void keepsSocketInUse() throws IOException {
         Path file = folder.resolve("b.sock");
         try (ServerSocketChannel listening = bind(file)) {
             refuses(file);
@@ -56,7 +56,7 @@ class SocketFilesTest {
     }
 
     @Test
-    void aFileThatIsNoSocketStays() throws IOException {
+    void keepsFileThatIsNotASocket() throws IOException {
         refuses(Files.writeString(folder.resolve("c.sock"), "precious"));
     }
 }

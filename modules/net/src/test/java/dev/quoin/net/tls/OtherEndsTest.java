@@ -6,7 +6,7 @@ import java.nio.channels.ClosedChannelException;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 
-/** Java's TLS has its turn after a handshake that the native library may have broken off for a key it does not take. */
+/** Tests the fallback to Java's TLS after a handshake that may have failed on an unsupported key type. */
 class OtherEndsTest {
     private static final SSLException UNTAKEN = new SSLException("PEER_DID_NOT_RETURN_A_CERTIFICATE");
     private static final String END = "10.0.0.1";
@@ -14,7 +14,7 @@ class OtherEndsTest {
     private final OtherEnds ends = new OtherEnds();
 
     @Test
-    void theNextHandshakeIsMadeByJava() {
+    void fallsBackToJavaTlsForNextHandshake() {
         assertThat(ends.needJava(END)).isFalse();
         ends.failed(END, false, UNTAKEN);
         assertThat(ends.needJava(END)).isTrue();
@@ -22,7 +22,7 @@ class OtherEndsTest {
     }
 
     @Test
-    void anEndThatShowsSuchAKeyStaysWithJava() {
+    void keepsJavaTlsForPeerWithUnsupportedKey() {
         ends.failed(END, false, UNTAKEN);
         ends.succeeded(END, false);
         ends.failed(END, true, UNTAKEN);
@@ -30,7 +30,7 @@ class OtherEndsTest {
     }
 
     @Test
-    void anEndThatHasNoneGoesBackToTheFasterLibrary() {
+    void returnsToNativeTlsForPeerWithoutUnsupportedKey() {
         ends.failed(END, false, new ClosedChannelException());
         ends.succeeded(END, true);
         assertThat(ends.needJava(END)).isFalse();
@@ -39,7 +39,7 @@ class OtherEndsTest {
     }
 
     @Test
-    void theFirstIsForgottenFirst() {
+    void evictsOldestEntryFirst() {
         for (int end = 0; end <= 1024; end++) {
             ends.failed(end, false, UNTAKEN);
         }

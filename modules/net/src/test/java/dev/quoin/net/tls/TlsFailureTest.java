@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Why a handshake failed, in one line and in words that operators search for. */
+/** Tests that handshake failures are described in one line, in the wording that operators search for. */
 class TlsFailureTest {
     @ParameterizedTest
     @CsvSource({
@@ -22,18 +22,18 @@ class TlsFailureTest {
         "error:1000009c:SSL routines:OPENSSL_internal:HTTP_REQUEST, tls: first record does not look like a TLS handshake",
         "something else, tls: something else",
     })
-    void theLibrariesCodesBecomeWords(String message, String reason) {
+    void translatesLibraryErrorCodes(String message, String reason) {
         assertThat(TlsFailure.reason(new SSLHandshakeException(message))).isEqualTo(reason);
     }
 
     @Test
-    void aCertificateSaysMoreThanWhatWrapsIt() {
+    void prefersCertificateErrorToItsWrapper() {
         Throwable failure = new SSLException("handshake failed", new CertificateException("expired\n  on Monday"));
         assertThat(TlsFailure.text(failure)).isEqualTo("expired; on Monday");
     }
 
     @Test
-    void whatIsNotOfTlsHasNoReason() {
+    void returnsNoReasonForNonTlsFailure() {
         assertThat(TlsFailure.reason(new IOException("connection reset"))).isNull();
         assertThat(TlsFailure.text(new IOException("connection reset"))).isEqualTo("connection reset");
         assertThat(TlsFailure.text(new ClosedChannelException())).isEqualTo("the connection was lost");
