@@ -1,4 +1,4 @@
-/** gRPC for clients and between members, directly on Netty's HTTP/2. A plugin: it provides, and exports nothing. */
+/** The gRPC transport for clients and peers, built directly on Netty's HTTP/2. A plugin that exports no packages. */
 module dev.quoin.transport.grpc {
     requires static org.jspecify;
     requires dev.quoin.api;

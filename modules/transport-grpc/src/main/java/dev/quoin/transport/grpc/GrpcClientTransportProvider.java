@@ -8,7 +8,7 @@ import dev.quoin.net.protocol.ConnectionProtocol;
 import dev.quoin.transport.grpc.client.ClientTransportSettings;
 import dev.quoin.transport.grpc.client.GrpcProtocol;
 
-/** The transport {@code grpc}. */
+/** Provides the {@code grpc} client transport. */
 public class GrpcClientTransportProvider implements ConnectionProtocolProvider {
     @Override
     public String name() {

@@ -8,7 +8,7 @@ import dev.quoin.api.peer.PeerTransportProvider;
 import dev.quoin.transport.grpc.peer.GrpcPeerTransport;
 import dev.quoin.transport.grpc.peer.stream.PeerSettings;
 
-/** The peer transport {@code grpc}. */
+/** Provides the {@code grpc} peer transport. */
 public class GrpcPeerTransportProvider implements PeerTransportProvider {
     @Override
     public String name() {

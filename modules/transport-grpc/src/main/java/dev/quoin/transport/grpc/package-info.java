@@ -1,4 +1,4 @@
-/** The gRPC transport's entry: what the service loader finds. */
+/** The providers of the gRPC transport, which the service loader finds. */
 @NullMarked
 package dev.quoin.transport.grpc;
 

@@ -32,7 +32,7 @@ final class BackpressureTest extends RawTest {
     private static final int NARROW_WINDOW = 8192;
     private static final int FRAME = 16_384;
 
-    /** More than the port grants at a time, and less than makes it stop reading. */
+    /** A request size above the port's grant limit, and below the threshold at which reading pauses. */
     private static final int LARGE = 200_000;
 
     private final BlockingQueue<Held> held = new LinkedBlockingQueue<>();

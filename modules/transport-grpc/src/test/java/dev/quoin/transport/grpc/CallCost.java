@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /**
- * Prints what a unary call costs the server in CPU: not a test, and so not run unless named ({@code -Dtest=CallCost}).
- * 100 connections with 10 calls under way on each, of clients that do next to nothing; an answer of 256 bytes. Counted
- * is the process's CPU time without the clients' threads, so that compiling and collecting count.
+ * Prints the server CPU time per unary call. This benchmark runs only if named ({@code -Dtest=CallCost}). It uses 100
+ * connections with 10 calls in flight each, minimal clients and 256-byte responses. It measures the CPU time of the
+ * process minus the client threads, so JIT compilation and garbage collection are included.
  */
 final class CallCost extends RawTest {
     private static final int CONNECTIONS = 100;
@@ -106,7 +106,7 @@ final class CallCost extends RawTest {
         }
     }
 
-    /** Reads what is there, and waits for at least one end of a call. */
+    /** Reads the available frames, and waits until at least one call has ended. */
     private static int ended(DataInputStream in, int open) throws IOException {
         int ended = 0;
         while (ended < open && (ended == 0 || in.available() > 0)) {
@@ -129,7 +129,7 @@ final class CallCost extends RawTest {
         out.writeBytes(payload);
     }
 
-    /** As grpc-go sends them: into the dynamic table the first time. */
+    /** Encodes the first request's headers as grpc-go does, adding them to the dynamic table. */
     private static byte[] firstHeaders() {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         byte[] plain = RawConnection.block(METHOD, "user-agent", "grpc-go/1.82.1", "hasleader", "true");

@@ -20,7 +20,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What connections may do and for how long. */
+/** Tests connection limits and timeouts. */
 final class ConnectionLimitsTest extends RawTest {
     private static final int REFUSED_STREAM = 7;
     private static final int ENHANCE_YOUR_CALM = 11;
@@ -30,7 +30,7 @@ final class ConnectionLimitsTest extends RawTest {
     }
 
     @Test
-    void theServersSettingsAreToldFirst() throws Exception {
+    void sendsServerSettingsFirst() throws Exception {
         try (RawConnection connection = RawConnection.open(start(limits(12, Duration.ZERO, Duration.ofSeconds(1))))) {
             Frame settings = connection.read();
             assertThat(settings.type()).isEqualTo(SETTINGS);
@@ -100,7 +100,7 @@ final class ConnectionLimitsTest extends RawTest {
     }
 
     @Test
-    void whoDoesNotShowToBeAClientInTimeIsCutOff() throws Exception {
+    void closesConnectionAfterHandshakeTimeout() throws Exception {
         net.put("handshake-timeout", "1s");
         InetSocketAddress address = start();
         try (RawConnection silent = new RawConnection(address);
@@ -132,7 +132,7 @@ final class ConnectionLimitsTest extends RawTest {
     }
 
     @Test
-    void theOldestSilentConnectionGivesWayToANewOne() throws Exception {
+    void evictsOldestSilentConnection() throws Exception {
         net.put("max-pending-connections", "1");
         InetSocketAddress address = start();
         try (RawConnection client = RawConnection.open(address).sync();
@@ -145,7 +145,7 @@ final class ConnectionLimitsTest extends RawTest {
     }
 
     @Test
-    void aStoppingServerSaysGoodbyeTwice() throws Exception {
+    void sendsTwoGoAwayFramesOnShutdown() throws Exception {
         Recorder recorder = record();
         TransportHarness.Running running = harness().start(api, TransportHarness.LIMITS);
         try (RawConnection connection = RawConnection.open(running.address())) {
@@ -157,7 +157,7 @@ final class ConnectionLimitsTest extends RawTest {
             assertThat(first.number(0)).isEqualTo(Integer.MAX_VALUE);
             assertThat(first.number(4)).isZero();
             Frame ping = connection.await(PING);
-            // On its way before the first goodbye arrived: still served.
+            // A request that was in flight before the first GOAWAY arrived is still served.
             connection.request(3, 0, TestApi.ECHO).frame(DATA, END_STREAM, 3, message(new byte[1]));
             assertThat(connection.response(3).status()).isEqualTo("0");
             connection.frame(PING, ACK, 0, ping.payload());

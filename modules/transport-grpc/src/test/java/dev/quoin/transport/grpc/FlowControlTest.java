@@ -15,7 +15,7 @@ import dev.quoin.transport.grpc.RawConnection.Response;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-/** HTTP/2's windows, to the byte. */
+/** Tests HTTP/2 flow control with exact byte counts. */
 final class FlowControlTest extends RawTest {
     private static final int INITIAL_WINDOW = 4;
     private static final int FLOW_CONTROL_ERROR = 3;
@@ -25,7 +25,7 @@ final class FlowControlTest extends RawTest {
         try (RawConnection connection = RawConnection.open(start(), INITIAL_WINDOW, 10)) {
             connection.request(1, 0, TestApi.ECHO).frame(DATA, END_STREAM, 1, message(new byte[100]));
             assertThat(connection.await(DATA).payload()).hasSize(10);
-            // Other streams are not held up by the one that waits.
+            // The blocked stream does not stall other streams.
             connection.request(3, 0, TestApi.ECHO).frame(DATA, END_STREAM, 3, message(new byte[5]));
             Frame other = connection.await(DATA);
             assertThat(other.stream()).isEqualTo(3);
@@ -40,7 +40,7 @@ final class FlowControlTest extends RawTest {
     }
 
     @Test
-    void theConnectionsWindowHoldsUpAllButNotHeaders() throws Exception {
+    void connectionWindowBlocksDataButNotHeaders() throws Exception {
         try (RawConnection connection = RawConnection.open(start(), INITIAL_WINDOW, 1 << 20)) {
             connection.request(1, 0, TestApi.ECHO);
             for (int i = 0; i < 7; i++) {
@@ -67,11 +67,11 @@ final class FlowControlTest extends RawTest {
     }
 
     @Test
-    void newSettingsChangeTheWindowsOfStreamsUnderWay() throws Exception {
+    void newSettingsChangeWindowsOfOpenStreams() throws Exception {
         try (RawConnection connection = RawConnection.open(start(), INITIAL_WINDOW, 20)) {
             connection.request(1, 0, TestApi.ECHO).frame(DATA, END_STREAM, 1, message(new byte[100]));
             assertThat(connection.await(DATA).payload()).hasSize(20);
-            // 15 less: the window is negative now, and 15 are needed to come back to nothing.
+            // Shrinking the window by 15 makes it negative, so the first 15 bytes of credit only restore it to 0.
             connection.settings(INITIAL_WINDOW, 5).number(WINDOW_UPDATE, 0, 1, 16);
             assertThat(connection.await(DATA).payload()).hasSize(1);
             connection.settings(INITIAL_WINDOW, 1000);
@@ -94,7 +94,7 @@ final class FlowControlTest extends RawTest {
     }
 
     @Test
-    void aStreamsWindowIsReturnedAsItsMessagesAreTakenTheConnectionsAtOnce() throws Exception {
+    void returnsStreamCreditOnDeliveryAndConnectionCreditImmediately() throws Exception {
         config.put("stream-window", "65535");
         config.put("connection-window", "65535");
         Recorder recorder = record();
@@ -115,7 +115,7 @@ final class FlowControlTest extends RawTest {
     }
 
     @Test
-    void dataThatNobodyWantsGivesItsWindowBack() throws Exception {
+    void returnsCreditForDiscardedData() throws Exception {
         config.put("connection-window", "65535");
         try (RawConnection connection = RawConnection.open(start())) {
             connection.request(1, 0, "/quoin.test.Kit/Nothing").response(1);
@@ -188,7 +188,7 @@ final class FlowControlTest extends RawTest {
     }
 
     @Test
-    void headersOfAStreamThatWaitsHaveLeft() throws Exception {
+    void sendsHeadersOfBlockedStream() throws Exception {
         try (RawConnection connection = RawConnection.open(start(), INITIAL_WINDOW, 0)) {
             connection.request(1, 0, TestApi.ECHO).frame(DATA, END_STREAM, 1, message(new byte[100]));
             assertThat(connection.headers(connection.await(HEADERS))).containsEntry(":status", "200");

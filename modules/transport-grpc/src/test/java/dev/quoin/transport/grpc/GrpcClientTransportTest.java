@@ -4,7 +4,7 @@ import dev.quoin.api.transport.ClientTransportProvider;
 import dev.quoin.testkit.transport.ClientTransportConformance;
 import dev.quoin.testkit.transport.TransportClient;
 
-/** The gRPC transport keeps the contract. */
+/** Runs the conformance tests against the gRPC client transport. */
 final class GrpcClientTransportTest extends ClientTransportConformance {
     @Override
     protected ClientTransportProvider provider() {

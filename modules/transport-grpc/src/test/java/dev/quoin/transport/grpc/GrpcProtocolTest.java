@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** gRPC over HTTP/2 as its specification has it, and where that leaves a choice, as grpc-go has it. */
+/** Tests that gRPC over HTTP/2 follows the specification, and follows grpc-go if the specification leaves a choice. */
 final class GrpcProtocolTest extends RawTest {
     @Test
     void aUnaryResponseHasHeadersMessageAndTrailers() throws Exception {
@@ -33,9 +33,9 @@ final class GrpcProtocolTest extends RawTest {
         }
     }
 
-    /** RFC 7541, section 4.2: who does not hear that the table has shrunk ends the connection. */
+    /** A client closes the connection if the server does not acknowledge a smaller table (RFC 7541, section 4.2). */
     @Test
-    void aClientMayWantASmallerTableOfHeaders() throws Exception {
+    void acknowledgesSmallerHeaderTable() throws Exception {
         int tableSize = 1;
         for (int size : new int[] {0, 100, 4095}) {
             try (RawConnection connection = RawConnection.open(start(), tableSize, size)) {
@@ -71,7 +71,7 @@ final class GrpcProtocolTest extends RawTest {
             assertThat(recorder.next()).isEqualTo(new byte[] {4});
             assertThat(recorder.next()).isEqualTo(new byte[0]);
             assertThat(recorder.next()).isEqualTo(new byte[] {5, 6});
-            // Two bytes of padding around a message of one.
+            // A 1-byte message with 2 bytes of padding.
             connection.frame(DATA, PADDED, 1, new byte[] {2, 0, 0, 0, 0, 1, 9, 0, 0});
             assertThat(recorder.next()).isEqualTo(new byte[] {9});
             connection.frame(HEADERS, END_HEADERS | END_STREAM, 1, fields("some", "trailer"));
@@ -130,7 +130,7 @@ final class GrpcProtocolTest extends RawTest {
     }
 
     @Test
-    void aDeadlineThatHasPassedOrIsEndlessIsOneToo() throws Exception {
+    void handlesExpiredAndUnboundedDeadlines() throws Exception {
         record();
         try (RawConnection connection = RawConnection.open(start())) {
             assertThat(connection
@@ -146,7 +146,7 @@ final class GrpcProtocolTest extends RawTest {
     }
 
     @Test
-    void aResetCancels() throws Exception {
+    void resetCancelsCall() throws Exception {
         Recorder recorder = record();
         try (RawConnection connection = RawConnection.open(start())) {
             connection.request(1, 0, STREAM).number(RST_STREAM, 0, 1, 8);
@@ -167,7 +167,7 @@ final class GrpcProtocolTest extends RawTest {
     }
 
     @Test
-    void compressionThatIsWrongIsExplained() throws Exception {
+    void reportsInvalidCompression() throws Exception {
         try (RawConnection connection = RawConnection.open(start())) {
             connection.request(1, 0, TestApi.ECHO).frame(DATA, END_STREAM, 1, message(1, gzip(new byte[9])));
             assertThat(connection.response(1).message())
@@ -230,7 +230,7 @@ final class GrpcProtocolTest extends RawTest {
     }
 
     @Test
-    void aMalformedPathIsNamed() throws Exception {
+    void reportsMalformedPath() throws Exception {
         try (RawConnection connection = RawConnection.open(start())) {
             Response response = connection.request(1, END_STREAM, "nonsense").response(1);
             assertThat(response.status()).isEqualTo("12");

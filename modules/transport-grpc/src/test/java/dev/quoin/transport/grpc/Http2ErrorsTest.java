@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What breaks HTTP/2's rules ends the connection or the stream that did it, as RFC 9113 says, and nothing else. */
+/** Tests that an HTTP/2 violation ends only the offending connection or stream, as RFC 9113 specifies. */
 final class Http2ErrorsTest extends RawTest {
     private static final int PROTOCOL_ERROR = 1;
     private static final int FLOW_CONTROL_ERROR = 3;
@@ -35,7 +35,7 @@ final class Http2ErrorsTest extends RawTest {
     private static final int COMPRESSION_ERROR = 9;
     private static final int ENHANCE_YOUR_CALM = 11;
 
-    /** What a client does wrong. */
+    /** A protocol violation by a client. */
     private interface Mistake {
         void make(RawConnection connection) throws Exception;
     }
@@ -81,7 +81,8 @@ final class Http2ErrorsTest extends RawTest {
                                 (byte) 0x7f)),
                 mistake("empty DATA without end", ENHANCE_YOUR_CALM, c -> {
                     c.request(1, 0, TestApi.ECHO);
-                    // At once: the server may end the connection before it has read them all.
+                    // Send the frames in one write, because the server may close the connection before it has read them
+                    // all.
                     ByteBuffer frames = ByteBuffer.allocate(100 * 9);
                     while (frames.hasRemaining()) {
                         frames.putInt(0).put((byte) 0).putInt(1);
@@ -155,7 +156,7 @@ final class Http2ErrorsTest extends RawTest {
     }
 
     @Test
-    void anHttp1ClientIsToldWhatThisPortSpeaks() throws Exception {
+    void reportsSupportedProtocolsToHttp1Client() throws Exception {
         try (RawConnection connection = new RawConnection(start())) {
             connection.bytes("GET /health HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             assertThat(new String(connection.readAll(), StandardCharsets.US_ASCII))
@@ -165,7 +166,7 @@ final class Http2ErrorsTest extends RawTest {
     }
 
     @Test
-    void whatMustBeIgnoredIs() throws Exception {
+    void ignoresFramesThatMustBeIgnored() throws Exception {
         try (RawConnection connection = RawConnection.open(start())) {
             connection
                     .frame(PRIORITY, 0, 9, new byte[5])
@@ -196,9 +197,9 @@ final class Http2ErrorsTest extends RawTest {
         }
     }
 
-    /** Its frames wait for their turns from then on, and none may be lost or change places. */
+    /** The client's frames are throttled from then on, but none may be lost or reordered. */
     @Test
-    void aClientThatTakesBackManyCallsIsServedNevertheless() throws Exception {
+    void stillServesClientThatResetsManyCalls() throws Exception {
         try (RawConnection connection = RawConnection.open(start())) {
             int stream = 1;
             for (int round = 0; round < 5; round++) {
@@ -214,7 +215,7 @@ final class Http2ErrorsTest extends RawTest {
     }
 
     @Test
-    void headersMayComeInPieces() throws Exception {
+    void acceptsFragmentedHeaders() throws Exception {
         try (RawConnection connection = RawConnection.open(start())) {
             byte[] block = block(TestApi.ECHO, "token", "x".repeat(100));
             connection.frame(HEADERS, 0, 1, java.util.Arrays.copyOf(block, 20));

@@ -13,7 +13,7 @@ import dev.quoin.testkit.transport.TransportClient;
 import java.util.List;
 import java.util.Map;
 
-/** The gRPC transport keeps the contract where there is no epoll. */
+/** Runs the conformance tests against the gRPC client transport without epoll. */
 final class JavaSelectorsTest extends ClientTransportConformance {
     @Override
     protected ClientTransportProvider provider() {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where a transport listens, and how it says that it cannot. */
+/** Tests listen URLs and the error messages for bind failures. */
 final class ListenUrlsTest extends RawTest {
     @TempDir
     private Path folder;
@@ -33,7 +33,7 @@ final class ListenUrlsTest extends RawTest {
     }
 
     @Test
-    void aPortInUseIsReportedInGosWords() throws Exception {
+    void reportsPortInUseWithGoWording() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
             assertThatThrownBy(() -> open("http://" + address).start())
@@ -70,7 +70,7 @@ final class ListenUrlsTest extends RawTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aUnixSocketServesAndItsFileGoesWithIt(boolean nativeIo) throws Exception {
+    void servesUnixSocketAndDeletesItsFileOnClose(boolean nativeIo) throws Exception {
         net.put("native-io", Boolean.toString(nativeIo));
         Path socket = folder.resolve("quoin.sock");
         ClientTransport transport = open("unix://" + socket);
@@ -81,7 +81,7 @@ final class ListenUrlsTest extends RawTest {
     }
 
     @Test
-    void aSocketFileLeftBehindIsReplacedOneInUseIsNot() throws Exception {
+    void replacesStaleSocketFileButNotOneInUse() throws Exception {
         Path socket = folder.resolve("left.sock");
         try (ServerSocketChannel other = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             other.bind(UnixDomainSocketAddress.of(socket));
@@ -95,13 +95,13 @@ final class ListenUrlsTest extends RawTest {
     }
 
     @Test
-    void aFileThatIsNoSocketIsLeftAlone() throws Exception {
+    void keepsFileThatIsNotASocket() throws Exception {
         Path file = Files.writeString(folder.resolve("precious"), "data");
         assertThatThrownBy(() -> open("unix://" + file).start()).hasMessageContaining("address already in use");
         assertThat(file).hasContent("data");
     }
 
-    /** What the server says to somebody who does not speak HTTP/2, as far as the code. */
+    /** Returns the server's response to a non-HTTP/2 client, up to the status code. */
     private static String firstBytes(Path socket) throws IOException {
         try (SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             client.write(ByteBuffer.wrap("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII)));

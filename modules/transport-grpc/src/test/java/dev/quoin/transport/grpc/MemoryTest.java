@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Pooled memory comes back from every way a call can end. */
+/** Tests that pooled memory is released however a call ends. */
 final class MemoryTest extends RawTest {
     private static final int INITIAL_WINDOW = 4;
 
@@ -40,7 +40,7 @@ final class MemoryTest extends RawTest {
     }
 
     @Test
-    void noWayToEndACallKeepsMemory() throws Exception {
+    void releasesMemoryHoweverACallEnds() throws Exception {
         Recorder recorder = record();
         InetSocketAddress address = start();
         for (int round = 0; round < 5; round++) {
@@ -63,7 +63,7 @@ final class MemoryTest extends RawTest {
         }
     }
 
-    /** One reset by the client, one cut off with its connection. */
+    /** Leaves two responses unread: the client resets one, and the other ends with its connection. */
     private static void unreadResponses(InetSocketAddress address, Recorder recorder) throws Exception {
         try (RawConnection connection = RawConnection.open(address, INITIAL_WINDOW, 100)) {
             for (int stream = 1; stream <= 3; stream += 2) {
@@ -81,7 +81,7 @@ final class MemoryTest extends RawTest {
         return call.allocate(size).put(new byte[size]).flip();
     }
 
-    /** Messages that nobody asked for, and half of one that somebody did. */
+    /** Sends messages that the handler has not requested, and half of one that it has. */
     private static void unfinishedRequests(InetSocketAddress address, Recorder recorder) throws Exception {
         try (RawConnection connection = RawConnection.open(address)) {
             connection.request(1, 0, STREAM).frame(DATA, 0, 1, message(new byte[1000]));
@@ -105,7 +105,7 @@ final class MemoryTest extends RawTest {
         }
     }
 
-    /** Shows that a loss would be seen. */
+    /** Leaks a buffer to prove that leaks are detected. */
     private static int leakOne() {
         return ByteBufAllocator.DEFAULT.directBuffer(77).capacity();
     }

@@ -25,7 +25,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A proxy hands the agreement to leave HTTP/2 on, and cannot keep it. */
+/** Tests the fallback for a proxy that forwards the agreement on plain framing but supports only HTTP/2. */
 final class PeerFallbackTest {
     private static final Duration IDLE = Duration.ofMinutes(1);
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(30);
@@ -33,7 +33,7 @@ final class PeerFallbackTest {
     private final BlockingQueue<String> seen = new LinkedBlockingQueue<>();
 
     @Test
-    void messagesStayWithHttp2WhereTheOtherSideDoes() throws Exception {
+    void keepsHttp2FramingIfPeerDoesNotSwitch() throws Exception {
         try (EventLoops loops = new EventLoops("proxy", 1, true);
                 TestMember member = new TestMember()) {
             Channel proxy = new ServerBootstrap()

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How a connection between members leaves HTTP/2, byte by byte. */
+/** Tests the switch from HTTP/2 to plain framing at the byte level. */
 final class PeerFramingTest {
     private static final String[] GREETING = {
         "quoin-peer-version", "1", "quoin-cluster-id", "c1", "quoin-from", "2", "quoin-to", "1"
     };
     private static final byte[] PING = {2, 0, 0, 0, 0};
     private static final byte[] ANSWER = {3, 0, 0, 0, 0};
-    /** What ends a connection: a message that is too large. */
+    /** An oversized message, which closes the connection. */
     private static final byte[] LAST = {0, 127, 0, 0, 0};
 
     private TestMember member;
@@ -38,20 +38,20 @@ final class PeerFramingTest {
     }
 
     @Test
-    void whatHttp2StillSaysIsPassedOver() throws Exception {
+    void skipsHttp2FramesBeforeMarker() throws Exception {
         byte[] ping = RawConnection.frameBytes(RawConnection.PING, 0, 0, new byte[8]);
-        // Half of a frame arrives with the greeting, the other half after the answer.
+        // Half of a frame arrives with the handshake, and the other half after the response.
         greet(Arrays.copyOf(ping, 12));
         other.bytes(joined(Arrays.copyOfRange(ping, 12, ping.length), marker(), message("one"), PING, message("two")));
         assertThat(member.told.next()).isEqualTo("2 says one");
         assertThat(member.told.next()).isEqualTo("2 says two");
         other.bytes(LAST);
-        // Not one more byte of HTTP/2 came behind the headers.
+        // No HTTP/2 bytes followed the headers.
         assertThat(other.readAll()).isEqualTo(ANSWER);
     }
 
     @Test
-    void aMessageArrivesInPieces() throws Exception {
+    void reassemblesFragmentedMessage() throws Exception {
         greet();
         for (byte one : joined(marker(), message("slowly"), message(""))) {
             other.bytes(new byte[] {one});
@@ -61,7 +61,7 @@ final class PeerFramingTest {
     }
 
     @Test
-    void whoeverAgreesAndStaysIsCutOff() throws Exception {
+    void disconnectsPeerThatAgreesButDoesNotSwitch() throws Exception {
         greet();
         other.bytes(new byte[4097]);
         assertThat(other.readAll()).isEmpty();
@@ -78,7 +78,7 @@ final class PeerFramingTest {
         assertThat(member.told.next()).isEqualTo("2 says alone");
     }
 
-    /** Greets as a member that would leave HTTP/2, with more bytes behind it, and is let in. */
+    /** Completes a handshake that offers plain framing, and sends extra bytes right after the request. */
     private void greet(byte... behind) throws Exception {
         String[] headers = Arrays.copyOf(GREETING, GREETING.length + 4);
         System.arraycopy(new String[] {"quoin-lane", "bulk", "quoin-framing", "plain"}, 0, headers, GREETING.length, 4);

@@ -23,12 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** An etcd has a gRPC server of its own on the port for members. */
+/** Tests peer RPCs against a server like etcd's, which has its own gRPC services on the peer port. */
 final class PeerQuestionTest {
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     @Test
-    void aServerThatKnowsNoQuestionsIsToldFromAMemberThatRefuses() throws Exception {
+    void distinguishesUnsupportedRpcFromRefusal() throws Exception {
         try (EventLoops loops = new EventLoops("etcd", 1, true);
                 TestMember member = new TestMember()) {
             Channel etcd = new ServerBootstrap()

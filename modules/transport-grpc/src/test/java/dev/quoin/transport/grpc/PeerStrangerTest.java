@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.SocketException;
 import org.junit.jupiter.api.Test;
 
-/** A stranger speaks HTTP/2 on the port for members. */
+/** Tests a non-member that sends HTTP/2 to the peer port. */
 final class PeerStrangerTest {
-    /** The system holds some megabytes on their way. At full speed, the second until the end is worth far more. */
+    /** The kernel buffers a few megabytes. An unthrottled client would send far more in the second before the close. */
     @Test
-    void pingsWithoutEndAreSoonNotReadAnyMore() throws Exception {
+    void stopsReadingDuringPingFlood() throws Exception {
         byte[] ping = RawConnection.frameBytes(RawConnection.PING, 0, 0, new byte[8]);
         byte[] many = new byte[ping.length * 1000];
         for (int i = 0; i < many.length; i += ping.length) {

@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A client made of bare frames, to say what no client library says. */
+/** A client that sends raw frames, including ones that no client library would send. */
 final class RawConnection implements AutoCloseable {
     static final int DATA = 0;
     static final int HEADERS = 1;
@@ -43,9 +43,9 @@ final class RawConnection implements AutoCloseable {
     private final DefaultHttp2HeadersDecoder decoder = new DefaultHttp2HeadersDecoder();
 
     /**
-     * A frame as it came.
+     * A received frame.
      *
-     * @param payload its bytes
+     * @param payload the payload bytes
      */
     record Frame(int type, int flags, int stream, byte[] payload) {
         boolean ends() {
@@ -56,17 +56,17 @@ final class RawConnection implements AutoCloseable {
             return ByteBuffer.wrap(payload).getInt(at);
         }
 
-        /** What a GOAWAY says. */
+        /** Returns the debug data of a GOAWAY frame. */
         String debug() {
             return new String(payload, 8, payload.length - 8, StandardCharsets.UTF_8);
         }
     }
 
     /**
-     * A whole response.
+     * A complete response.
      *
-     * @param headers first and last ones together
-     * @param body of all DATA frames
+     * @param headers the initial headers and the trailers
+     * @param body the payload of all DATA frames
      */
     record Response(Map<String, String> headers, byte[] body) {
         String status() {
@@ -87,7 +87,7 @@ final class RawConnection implements AutoCloseable {
         in = new DataInputStream(socket.getInputStream());
     }
 
-    /** Connected, with settings exchanged. */
+    /** Connects and exchanges settings. */
     static RawConnection open(InetSocketAddress address, int... settings) throws IOException {
         RawConnection connection = new RawConnection(address);
         connection.preface().settings(settings);
@@ -124,7 +124,7 @@ final class RawConnection implements AutoCloseable {
                 .array();
     }
 
-    /** From now on headers must fit a table of this size, and say so where it has shrunk. */
+    /** Requires that later headers fit a table of this size, and acknowledge it if it has shrunk. */
     RawConnection wantHeaderTable(int size) throws Http2Exception {
         decoder.configuration().maxHeaderTableSize(size);
         return this;
@@ -134,7 +134,7 @@ final class RawConnection implements AutoCloseable {
         return frame(type, flags, stream, ByteBuffer.allocate(4).putInt(value).array());
     }
 
-    /** A request's headers as a gRPC client sends them, and more. */
+    /** Sends the request headers of a gRPC client, plus extra ones. */
     RawConnection request(int stream, int flags, String path, String... more) throws IOException {
         return frame(HEADERS, flags | END_HEADERS, stream, block(path, more));
     }
@@ -153,7 +153,7 @@ final class RawConnection implements AutoCloseable {
         return block.toByteArray();
     }
 
-    /** Any headers. */
+    /** Encodes arbitrary headers. */
     static byte[] fields(String... namesAndValues) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -179,7 +179,7 @@ final class RawConnection implements AutoCloseable {
         }
     }
 
-    /** A message with gRPC's prefix. */
+    /** Returns a message with the gRPC prefix. */
     static byte[] message(byte[] content) {
         return message(0, content);
     }
@@ -192,7 +192,7 @@ final class RawConnection implements AutoCloseable {
                 .array();
     }
 
-    /** A whole call. */
+    /** Performs a complete call. */
     Response call(int stream, String path, byte[] request, String... headers) throws Exception {
         request(stream, 0, path, headers).frame(DATA, END_STREAM, stream, message(request));
         return response(stream);
@@ -207,7 +207,7 @@ final class RawConnection implements AutoCloseable {
         return new Frame(lengthAndType & 0xff, flags, stream, payload);
     }
 
-    /** The next frame of this type; others are passed over. */
+    /** Returns the next frame of this type, skipping others. */
     Frame await(int type) throws IOException {
         Frame frame = read();
         while (frame.type() != type || (type == SETTINGS || type == PING) && (frame.flags() & ACK) != 0) {
@@ -216,7 +216,7 @@ final class RawConnection implements AutoCloseable {
         return frame;
     }
 
-    /** The acknowledgement of a ping sent now: everything before it has been processed. */
+    /** Sends a ping and waits for its acknowledgment, which proves that all earlier frames were processed. */
     RawConnection sync() throws IOException {
         frame(PING, 0, 0, new byte[8]);
         Frame frame = read();
@@ -256,7 +256,7 @@ final class RawConnection implements AutoCloseable {
         return fields;
     }
 
-    /** The server ends the connection, with this error and for this reason. */
+    /** Asserts that the server ends the connection with this error and reason. */
     void assertGoAway(int error, String reason) throws IOException {
         Frame frame = await(GO_AWAY);
         assertThat(frame.number(4)).isEqualTo(error);
@@ -264,14 +264,14 @@ final class RawConnection implements AutoCloseable {
         assertEnded();
     }
 
-    /** The server ends one stream, with this error. */
+    /** Asserts that the server resets one stream with this error. */
     void assertReset(int stream, int error) throws IOException {
         Frame frame = await(RST_STREAM);
         assertThat(frame.stream()).isEqualTo(stream);
         assertThat(frame.number(0)).isEqualTo(error);
     }
 
-    /** Nothing more comes. */
+    /** Reads and discards frames until the connection ends. */
     void assertEnded() throws IOException {
         try {
             while (true) {

@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 
-/** A server and bare connections to it. */
+/** The base class of tests that open raw connections to a server. */
 abstract class RawTest {
-    /** A method of the kit's service that streams. */
+    /** A streaming method of the test kit's service. */
     static final String STREAM = "/quoin.test.Kit/Stream";
 
-    /** Values of the transport's own keys. */
+    /** The transport's configuration values. */
     final Map<String, String> config = new HashMap<>();
-    /** Values of the port's keys. */
+    /** The port's configuration values. */
     final Map<String, String> net = new HashMap<>(Map.of("event-loops", "1"));
 
     final TestApi api = new TestApi();

@@ -9,7 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** What happens to one streaming call, in order. */
+/** Records the events of one streaming call in order. */
 final class Recorder implements CallListener {
     private static final int PATIENCE_SECONDS = 30;
 

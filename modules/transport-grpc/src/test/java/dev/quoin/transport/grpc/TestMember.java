@@ -13,7 +13,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 
-/** Member 1 of cluster c1, in clear text, with what it was told. */
+/** Member 1 of cluster c1, without TLS. It records the callbacks that it receives. */
 final class TestMember implements AutoCloseable {
     static final int MAX_MESSAGE_BYTES = 1000;
 

@@ -62,7 +62,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TlsTest {
     private static final String METHOD = "/quoin.test.Kit/Who";
 
-    /** Keytool takes a second for each, so the tests share them. */
+    /** Key pairs shared between tests, because keytool takes 1 second for each. */
     private static final Map<String, KeyPair> MADE = new HashMap<>();
 
     @TempDir
@@ -72,7 +72,7 @@ final class TlsTest {
     private Map<String, String> net = Map.of();
     private KeyPair server;
     private KeyPair client;
-    /** Who vouches for clients; null where they do it themselves. */
+    /** The CA for client certificates, or null if they are self-signed. */
     private X509Certificate trusted;
 
     private ClientTransport transport;
@@ -133,7 +133,7 @@ final class TlsTest {
                 store.getCertificate("it"));
     }
 
-    /** Names users by their certificates, and shows the server's certificate of the moment. */
+    /** Identifies users by their certificates, and presents the current server certificate. */
     private final class ByCertificate implements Authenticator {
         private final boolean required;
         volatile KeyPair shown = server;
@@ -192,7 +192,7 @@ final class TlsTest {
     }
 
     private StatusCode ask(InetSocketAddress address, KeyPair trusted, KeyPair own) throws Exception {
-        // The native library cannot show every kind of certificate.
+        // The native library does not support every key type.
         SslContextBuilder tls = GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
                 .trustManager(trusted.certificate());
         if (own != null) {
@@ -230,7 +230,7 @@ final class TlsTest {
     }
 
     @Test
-    void aNewCertificateIsShownToTheNextConnection() throws Exception {
+    void presentsNewCertificateOnNextConnection() throws Exception {
         ByCertificate authenticator = new ByCertificate(true);
         InetSocketAddress address = start(authenticator);
         assertThat(ask(address, server, client)).isEqualTo(StatusCode.OK);
@@ -241,9 +241,11 @@ final class TlsTest {
         assertThat(ask(address, renewed, client)).isEqualTo(StatusCode.OK);
     }
 
-    /** The curve is too large for BoringSSL, which refuses by itself: here Java's own TLS speaks. */
+    /**
+     * Uses a curve that is too large for BoringSSL, to force Java's TLS. BoringSSL refuses renegotiation by default.
+     */
     @Test
-    void nobodyAsksForASecondHandshake() throws Exception {
+    void refusesRenegotiation() throws Exception {
         ByCertificate authenticator = new ByCertificate(false);
         authenticator.shown = keyPair("large", "secp521r1");
         InetSocketAddress address = start(authenticator);
@@ -273,7 +275,7 @@ final class TlsTest {
 
     @ParameterizedTest
     @CsvSource({"ed25519, secp256r1", "secp521r1, ed25519"})
-    void everyKindOfKeyServes(String own, String others) throws Exception {
+    void supportsEveryKeyType(String own, String others) throws Exception {
         server = keyPair("served", own);
         client = keyPair("asking", others);
         InetSocketAddress address = start(new ByCertificate(true));
@@ -281,22 +283,22 @@ final class TlsTest {
         assertThat(ask(address, server, null)).isEqualTo(StatusCode.UNAVAILABLE);
     }
 
-    /** The native library takes only some kinds of keys, and nothing tells before that a client has another one. */
+    /** The native library supports only some key types, and the client's type is not known in advance. */
     @ParameterizedTest
     @ValueSource(strings = {"Ed25519", "secp521r1"})
-    void aClientWithAnotherKindOfKeyIsServedOnceItComesAgain(String kind) throws Exception {
+    void servesClientWithUnsupportedKeyTypeOnRetry(String kind) throws Exception {
         issueClient(kind);
         InetSocketAddress address = start(new ByCertificate(true));
         assertThat(ask(address, server, client)).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(ask(address, server, client)).isEqualTo(StatusCode.OK);
-        // Others of the same address change nothing.
+        // Other clients at the same address do not undo the fallback.
         assertThat(ask(address, server, null)).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(ask(address, server, client)).isEqualTo(StatusCode.OK);
     }
 
-    /** Clients written in Go find no way to sign, and close; what they say before may not be read any more. */
+    /** Go clients find no signature algorithm and close the connection, possibly before their alert is read. */
     @Test
-    void aClientThatClosesWithinItsHandshakeIsServedOnceItComesAgain() throws Exception {
+    void servesClientOnRetryAfterAbortedHandshake() throws Exception {
         issueClient("Ed25519");
         InetSocketAddress address = start(new ByCertificate(true));
         try (Socket closing = new Socket(address.getAddress(), address.getPort())) {
@@ -308,7 +310,7 @@ final class TlsTest {
                 .isEqualTo(StatusCode.OK);
     }
 
-    /** What a client of Java's says first. */
+    /** Returns the ClientHello of a Java client. */
     private static byte[] clientHello() throws Exception {
         SSLEngine engine = SSLContext.getDefault().createSSLEngine("localhost", 1);
         engine.setUseClientMode(true);
@@ -324,7 +326,7 @@ final class TlsTest {
         assertThat(ask(start(new ByCertificate(true)), server, client)).isEqualTo(StatusCode.OK);
     }
 
-    /** The authority's own key is one that the native library takes. */
+    /** Issues a client certificate from a CA whose own key the native library supports. */
     private void issueClient(String kind) throws Exception {
         Authority authority = Authority.named("ca");
         boolean curve = kind.startsWith("secp");
@@ -359,7 +361,7 @@ final class TlsTest {
     }
 
     @Test
-    void clearTextOnATlsPortIsCutOff() throws Exception {
+    void closesPlaintextConnectionOnTlsPort() throws Exception {
         InetSocketAddress address = start(new ByCertificate(false));
         try (RawConnection clear = RawConnection.open(address)) {
             clear.assertEnded();

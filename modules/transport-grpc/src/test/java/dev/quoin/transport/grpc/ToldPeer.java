@@ -8,13 +8,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A member that writes down what it is told. */
+/** A peer handler that records its callbacks. */
 final class ToldPeer implements PeerHandler {
     private static final long PATIENCE_SECONDS = 30;
 
     private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
 
-    /** The next thing that it was told. */
+    /** Returns the next recorded callback. */
     String next() throws InterruptedException {
         return String.valueOf(told.poll(PATIENCE_SECONDS, TimeUnit.SECONDS));
     }

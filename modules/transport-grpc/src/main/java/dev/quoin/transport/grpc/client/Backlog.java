@@ -3,26 +3,30 @@ package dev.quoin.transport.grpc.client;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The bytes that a call has sent and that have not left, those on their way to the loop included. Filled by the thread
- * that sends, emptied on the event loop.
+ * Counts the unsent bytes of a call, including those still queued for the event loop. The sending thread increases the
+ * count, and the event loop decreases it.
  */
 final class Backlog {
     private final long enough;
     private final AtomicLong unsent = new AtomicLong();
-    /** Of the event loop: what waits in the stream. */
+    /** The bytes queued in the stream. Event loop only. */
     private long pending;
 
-    /** @param enough from so many bytes on the sender should pause */
+    /**
+     * Creates an empty backlog.
+     *
+     * @param enough the size in bytes at which the sender should pause
+     */
     Backlog(long enough) {
         this.enough = enough;
     }
 
-    /** Something was sent. */
+    /** Counts bytes that the sender has submitted. */
     void add(long bytes) {
         unsent.addAndGet(bytes);
     }
 
-    /** Whether more should be sent. */
+    /** Returns true if the sender may continue. */
     boolean isShort() {
         return unsent.get() < enough;
     }
@@ -32,10 +36,10 @@ final class Backlog {
     }
 
     /**
-     * What was sent has come to the loop.
+     * Records that submitted bytes have reached the event loop.
      *
-     * @param queued how much of it waits in the stream; the rest has left at once
-     * @return whether a sender that paused should go on
+     * @param queued the number of them that are queued in the stream; the rest were written immediately
+     * @return true if a paused sender should resume
      */
     boolean queued(long sent, long queued) {
         pending += queued;
@@ -43,10 +47,10 @@ final class Backlog {
     }
 
     /**
-     * The stream has sent some of what waited.
+     * Records that the stream has written some of its queued bytes.
      *
-     * @param now what still waits
-     * @return whether a sender that paused should go on
+     * @param now the bytes that are still queued
+     * @return true if a paused sender should resume
      */
     boolean drainedTo(long now) {
         long gone = pending - now;

@@ -3,10 +3,10 @@ package dev.quoin.transport.grpc.client;
 import dev.quoin.transport.grpc.http2.RequestHeaders;
 
 /**
- * What a request's headers say, once checked.
+ * The validated headers of a request.
  *
  * @param path the full method name
- * @param deadlineNanos on the monotonic clock; {@link Long#MAX_VALUE} without one
+ * @param deadlineNanos the deadline on the monotonic clock, or {@link Long#MAX_VALUE} if there is none
  * @param gzip whether messages may be compressed with gzip
  */
 record CallHead(String path, RequestHeaders headers, long deadlineNanos, boolean gzip) {}

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the streams of one connection into calls, or refuses them, in grpc-go's order and words. Knows who is at the
- * other end.
+ * Turns the streams of one connection into calls, or refuses them with grpc-go's order of checks and messages. Holds
+ * the client's address and identity.
  */
 final class CallOpener implements StreamOpener {
     private static final AsciiString CONTENT_TYPE = AsciiString.cached("content-type");
@@ -28,7 +28,7 @@ final class CallOpener implements StreamOpener {
     private static final AsciiString ENCODING = AsciiString.cached("grpc-encoding");
     private static final AsciiString IDENTITY = AsciiString.cached("identity");
     private static final AsciiString GZIP = AsciiString.cached("gzip");
-    /** Where etcd's own client puts its token; its gateway uses the other. */
+    /** The header in which etcd's client sends its token. etcd's gateway uses {@code authorization}. */
     private static final AsciiString TOKEN = AsciiString.cached("token");
 
     private static final AsciiString AUTHORIZATION = AsciiString.cached("authorization");
@@ -41,7 +41,11 @@ final class CallOpener implements StreamOpener {
     private @Nullable Identity connectionIdentity;
     private @Nullable Intake intake;
 
-    /** @param http what other requests than gRPC's are for, null where they are refused */
+    /**
+     * Creates the opener for a connection.
+     *
+     * @param http the protocol for non-gRPC requests, or null to refuse them
+     */
     CallOpener(CallService service, Connection client, @Nullable ConnectionProtocol http) {
         this.client = client;
         this.http = http;
@@ -66,7 +70,7 @@ final class CallOpener implements StreamOpener {
         return remoteAddress;
     }
 
-    /** Who makes a call with these headers; may run on any thread, and more than once. */
+    /** Returns the caller's identity for these headers. May be called on any thread, and more than once. */
     Identity identify(RequestHeaders headers) {
         CharSequence token = headers.value(TOKEN);
         if (token == null) {
@@ -123,7 +127,7 @@ final class CallOpener implements StreamOpener {
             return refuse(connection, streamId, 200, StatusCode.RESOURCE_EXHAUSTED, why);
         }
         CallHead head = new CallHead(method.path(), headers, deadline, gzip);
-        // Not a switch over types, here and in what sends answers: Java writes a class for each, during the first call.
+        // No type switch here or on the response path: the JVM generates a class for each one during the first call.
         if (method instanceof ApiMethod.Unary unary) {
             return new UnaryCall(this, connection, streamId, head, unary.handler());
         }
@@ -146,10 +150,10 @@ final class CallOpener implements StreamOpener {
         return null;
     }
 
-    /** {@code application/grpc}, alone or with a message format ({@code +proto}) or parameters behind it. */
+    /** Returns true for {@code application/grpc}, optionally followed by a format ({@code +proto}) or parameters. */
     private static boolean isGrpc(RequestHeaders headers) {
         CharSequence contentType = headers.value(CONTENT_TYPE);
-        // The usual spelling, which is compared in words instead of letter by letter.
+        // Fast path for the usual spelling, which is compared a machine word at a time.
         if (GRPC.equals(contentType)) {
             return true;
         }
@@ -168,7 +172,7 @@ final class CallOpener implements StreamOpener {
         }
         long now = System.nanoTime();
         long nanos = GrpcTimeout.nanos(timeout);
-        // Beyond half the clock's range differences would change their sign.
+        // Beyond half of the clock's range, time differences would overflow.
         return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : now + nanos;
     }
 

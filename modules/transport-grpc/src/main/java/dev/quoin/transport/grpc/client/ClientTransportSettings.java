@@ -11,10 +11,7 @@ import dev.quoin.transport.grpc.http2.Http2Options;
 
 /** The configuration of the gRPC client transport. */
 public final class ClientTransportSettings {
-    /**
-     * More open streams on one connection than this would be an attack or a mistake; etcd's default, no limit, ends
-     * here too.
-     */
+    /** The cap on open streams per connection, also under etcd's default of no limit. More is an attack or a bug. */
     private static final int MAX_STREAMS = 65_536;
 
     private static final String MOST = "2147483647";
@@ -28,12 +25,12 @@ public final class ClientTransportSettings {
 
     private final ConfigValues values;
 
-    /** Reads from these values. */
+    /** Creates settings that read from these values. */
     public ClientTransportSettings(ConfigValues values) {
         this.values = values;
     }
 
-    /** The keys. */
+    /** Returns the specification of the configuration keys. */
     public static ConfigSpec spec() {
         return ConfigSpec.builder()
                 .key(
@@ -83,12 +80,12 @@ public final class ClientTransportSettings {
                 .build();
     }
 
-    /** Bytes of unfinished requests of all connections together. */
+    /** Returns the limit in bytes on incomplete requests, across all connections. */
     long maxHeldBytes() {
         return values.number(MAX_HELD_BY_ALL);
     }
 
-    /** Bytes of large responses of all connections together. */
+    /** Returns the limit in bytes on large responses, across all connections. */
     long maxAnswerBytes() {
         return values.number(MAX_ANSWERS);
     }

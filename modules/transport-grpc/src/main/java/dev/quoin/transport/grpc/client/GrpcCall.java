@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What all calls have in common: who asks what until when, and how a call ends from outside. */
+/** The base class of calls: holds the caller, method and deadline, and handles termination from outside the handler. */
 abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sink {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
 
@@ -43,7 +43,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         this.reader = new MessageReader(client.service().limits().maxMessageBytes(), head.gzip());
     }
 
-    // ---- what handlers ask
+    // ---- API for handlers
 
     @Override
     public final String method() {
@@ -99,10 +99,10 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         }
     }
 
-    /** Whether this call ends when there is no memory left for what it sends. */
+    /** Returns true if this call may be ended when response memory is exhausted. */
     abstract boolean mayBeRefused();
 
-    /** Whether a part of a message was sent, and the rest was not; on the event loop. */
+    /** Returns true if a message has been only partly sent. Event loop only. */
     boolean isInsideMessage() {
         return false;
     }
@@ -111,22 +111,22 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         return client.service().pieces();
     }
 
-    // ---- for the kinds of calls; on the event loop
+    // ---- for subclasses; event loop only
 
     final LoopQueue queue() {
         return connection().loop();
     }
 
-    /** The handler's own code failed. */
+    /** Ends the call after its handler has thrown. */
     final void handlerFailed(Throwable cause) {
         LOG.error("the handler of {} failed", path, cause);
         endFromOutside(StatusCode.INTERNAL, "internal error: " + cause);
     }
 
-    /** Tells the handler that its call is over. */
+    /** Notifies the handler that its call was canceled. */
     abstract void told();
 
-    /** Whether the handler has ended the call already, so that it is told nothing more. */
+    /** Returns true if the handler has already ended the call, and so gets no more callbacks. */
     abstract boolean isEndedByHandler();
 
     /** Ends a call that its handler has not ended. */
@@ -137,7 +137,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         boolean tell = !isEndedByHandler();
         cancelled = true;
         if (pendingBytes() > 0 || !tell || isInsideMessage()) {
-            // Half a message was sent: no status can follow it.
+            // A status cannot follow a partly sent message.
             reset(Http2Error.CANCEL);
         } else {
             endWith(code, message);
@@ -163,7 +163,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         }
     }
 
-    // ---- the stream's events
+    // ---- stream events
 
     @Override
     protected void opened() {
@@ -173,7 +173,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         }
     }
 
-    /** Delivers what is wanted, of what was kept and of this. */
+    /** Delivers the requested messages from the buffered bytes and this data. */
     final void read(ByteBuf data) {
         delivering = true;
         try {
@@ -217,7 +217,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         return delivering;
     }
 
-    /** Runs handler code during which nothing further is to be delivered. */
+    /** Runs handler code while message delivery is suspended. */
     final void undisturbed(Runnable handlerCode) {
         delivering = true;
         try {

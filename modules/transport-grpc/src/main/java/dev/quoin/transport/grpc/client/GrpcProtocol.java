@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** gRPC for clients: recognises HTTP/2 by its preface, and serves calls on it. */
+/** The gRPC protocol for clients: detects HTTP/2 by its preface and serves calls on it. */
 public final class GrpcProtocol implements CarriesHttp {
     private static final long TRIM_SECONDS = 5;
 

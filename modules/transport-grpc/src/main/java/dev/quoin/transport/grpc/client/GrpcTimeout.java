@@ -7,10 +7,10 @@ final class GrpcTimeout {
     private GrpcTimeout() {}
 
     /**
-     * Reads a timeout.
+     * Parses a timeout.
      *
      * @return nanoseconds, at most {@link Long#MAX_VALUE}
-     * @throws IllegalArgumentException when it is malformed
+     * @throws IllegalArgumentException if the value is malformed
      */
     static long nanos(CharSequence text) {
         int digits = text.length() - 1;

@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.zip.GZIPInputStream;
 
-/** Decompression of requests. Rare among etcd's clients, so plain rather than fast; what it may grow to is bounded. */
+/** Decompresses requests, with a limit on the output size. Not optimized, because few etcd clients compress. */
 final class Gunzip {
     private static final int STEP = 8192;
 
@@ -16,8 +16,8 @@ final class Gunzip {
     /**
      * Decompresses a message.
      *
-     * @throws TooLarge when it is larger than allowed
-     * @throws IOException when it is damaged
+     * @throws TooLarge if the result exceeds the limit
+     * @throws IOException if the message is corrupt
      */
     static ByteBuffer decompress(ByteBuffer message, int maxBytes) throws IOException {
         byte[] compressed = new byte[message.remaining()];
@@ -35,7 +35,7 @@ final class Gunzip {
         return ByteBuffer.wrap(plain.toByteArray());
     }
 
-    /** The message would be larger than allowed. */
+    /** Thrown if the decompressed message exceeds the limit. */
     static final class TooLarge extends IOException {
         private static final long serialVersionUID = 1L;
     }

@@ -29,11 +29,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that is not gRPC's, for the protocol of the same port that speaks HTTP. That one gets a channel with this
- * one request, and cannot tell it from a connection of HTTP/1.1. On the event loop only.
+ * Passes a non-gRPC request to the HTTP protocol of the same port. That protocol gets an embedded channel with this
+ * single request, which looks like an HTTP/1.1 connection. Event loop only.
  */
 final class HttpStream extends Http2Stream {
-    /** Of an answer that the client does not take. */
+    /** The response bytes that may be queued before the inner channel becomes unwritable. */
     private static final long MAX_PENDING = 1 << 20;
 
     private static final byte[] NO_TRAILERS = {};
@@ -65,9 +65,9 @@ final class HttpStream extends Http2Stream {
         };
         inner = channel;
         http.install(outer.inside(channel), Unpooled.EMPTY_BUFFER);
-        // Objects go through, not bytes.
+        // The channel carries HTTP objects, not bytes.
         channel.pipeline().remove(HttpServerCodec.class);
-        // Time limits of the inner channel run only when it is told to look.
+        // An embedded channel runs its timers only when polled.
         clock = outer.channel()
                 .eventLoop()
                 .scheduleWithFixedDelay(channel::runScheduledPendingTasks, 1, 1, TimeUnit.SECONDS);
@@ -115,7 +115,7 @@ final class HttpStream extends Http2Stream {
         releaseWindow();
     }
 
-    /** The client may go on once the other protocol wants more. */
+    /** Returns flow control credit to the client once the HTTP protocol is reading again. */
     private void releaseWindow() {
         EmbeddedChannel channel = inner;
         if (held > 0 && (channel == null || channel.config().isAutoRead())) {
@@ -168,7 +168,7 @@ final class HttpStream extends Http2Stream {
         }
     }
 
-    /** The other protocol has ended its connection, perhaps before the answer was complete. */
+    /** Called when the HTTP protocol closes its channel, possibly before the response is complete. */
     private void gone() {
         if (!isClosed() && !complete) {
             reset(Http2Error.CANCEL);

@@ -12,23 +12,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Memory for large answers, in pieces of one size that are kept for the next large answer: an allocator frees what a
- * list of 50 MB leaves behind, and memory that is mapped and zeroed anew costs time. What stays unused is given back by
- * {@link #trim}, half of it at a time.
+ * A pool of fixed-size chunks for large responses. An allocator would free the memory after a 50 MB list, and mapping
+ * and zeroing it again is slow. Each {@link #trim} frees half of the unused chunks.
  *
- * <p>What is lent has a bound, at which answers are refused; from half of it on, they are to be sent as clients take
- * them.
+ * <p>The memory on loan is bounded. At the bound, responses are refused. Above half of it, responses should be streamed
+ * at the pace of the client.
  *
- * <p>Safe for use by any thread.
+ * <p>Thread-safe.
  */
 final class LargePieces implements AutoCloseable {
-    /** Bytes of a piece: a response's largest part, and the prefix in front. */
+    /** The chunk size in bytes: the largest part of a response plus its prefix. */
     static final int SIZE = (256 << 10) + 64;
 
-    /** Smaller ones are left to the allocator. */
+    /** Smaller buffers come from the allocator. */
     private static final int SMALLEST = 128 << 10;
 
-    /** How many pieces answers may take. */
+    /** The maximum number of chunks on loan. */
     private final int most;
 
     private final int mostKept;
@@ -36,11 +35,11 @@ final class LargePieces implements AutoCloseable {
     private final AtomicInteger lent = new AtomicInteger();
 
     /**
-     * The last that came back first, because processors still have it in their caches. Guarded by itself: a list of 50
-     * MB takes 200.
+     * The free chunks, most recently returned first because those are still in the CPU caches. Guarded by itself. A 50
+     * MB list takes 200 chunks.
      */
     private final ArrayDeque<Piece> free = new ArrayDeque<>();
-    /** The fewest free pieces since the last trim: so many were not needed. */
+    /** The minimum number of free chunks since the last trim, which is the number that went unused. */
     private int unused;
 
     private boolean closed;
@@ -56,23 +55,27 @@ final class LargePieces implements AutoCloseable {
         }
     }
 
-    /** @param mostBytes what large answers may take together */
+    /**
+     * Creates an empty pool.
+     *
+     * @param mostBytes the limit on the total memory of large responses
+     */
     LargePieces(long mostBytes, Tuning tuning) {
         most = (int) Math.clamp(mostBytes / SIZE, 2, Integer.MAX_VALUE);
         mostKept = Math.min(tuning.keptPieces(), most / 2);
     }
 
-    /** Whether so much is lent that further answers should not be put together in memory. */
+    /** Returns true if so much is on loan that further responses should not be assembled in memory. */
     boolean areShort() {
         return lent.get() > most / 2;
     }
 
-    /** Whether memory of that size cannot be lent any more without exceeding the bound. */
+    /** Returns true if lending a buffer of this size would exceed the bound. */
     boolean areUsedUp(int bytes) {
         return bytes >= SMALLEST && lent.get() >= most;
     }
 
-    /** Memory of exactly that capacity, from the allocator where a whole piece would be a waste. */
+    /** Returns a buffer of exactly this capacity. Uses the allocator if the size does not suit a chunk. */
     ByteBuf lend(ByteBufAllocator allocator, int bytes) {
         if (bytes < SMALLEST || bytes > SIZE) {
             return allocator.directBuffer(bytes, bytes);
@@ -101,7 +104,7 @@ final class LargePieces implements AutoCloseable {
         piece.free();
     }
 
-    /** Frees half of what was not needed since the last time. */
+    /** Frees half of the chunks that went unused since the last trim. */
     void trim() {
         List<Piece> surplus = new ArrayList<>();
         synchronized (free) {
@@ -113,14 +116,14 @@ final class LargePieces implements AutoCloseable {
         surplus.forEach(Piece::free);
     }
 
-    /** How many pieces are kept. */
+    /** Returns the number of free chunks. */
     int kept() {
         synchronized (free) {
             return free.size();
         }
     }
 
-    /** Frees what is kept, and from now on what comes back. */
+    /** Frees the pooled chunks. Chunks on loan are freed when they are returned. */
     @Override
     public void close() {
         List<Piece> kept;
@@ -133,7 +136,7 @@ final class LargePieces implements AutoCloseable {
         kept.forEach(Piece::free);
     }
 
-    /** A piece on its way; comes back when the last part of it was sent. */
+    /** A chunk on loan. It returns to the pool after its last part is sent. */
     private final class Lent extends UnpooledDirectByteBuf {
         private final Piece piece;
 
@@ -142,7 +145,7 @@ final class LargePieces implements AutoCloseable {
             this.piece = piece;
         }
 
-        // Netty passes an address to the socket; without one it asks the virtual machine for it, frame by frame.
+        // Netty passes an address to the socket. Without this one, it would ask the JVM for it on every frame.
         @Override
         public boolean hasMemoryAddress() {
             return true;

@@ -8,20 +8,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory a call has lent for messages. Small messages get heap memory: they are copied behind their frame's header
- * when sent, and the collector takes them for next to nothing. Larger ones get pooled direct memory with room for
- * gRPC's prefix in front, which goes to the socket as it is.
+ * The message buffers that a call has lent to its handler. Small messages use heap memory: they are copied after the
+ * frame header when sent, and are cheap to collect. Larger ones use pooled direct memory with space for the gRPC
+ * prefix, and go to the socket without a copy.
  *
- * <p>Used by the one thread that uses the call.
+ * <p>Confined to the thread that uses the call.
  */
 final class MessageMemory {
-    /** Bytes in front of each message: a compression flag and the length. */
+    /** The size of the prefix of each message: a compression flag and the length. */
     static final int PREFIX = 5;
 
-    /** Up to here a copy is cheaper than a pooled buffer's course through the channel. */
+    /** Up to this size, copying is cheaper than passing a pooled buffer through the channel. */
     static final int SMALL = 4096;
 
-    /** Takes back pooled memory that was never sent. */
+    /** Reclaims pooled memory that was never sent. */
     private static final Cleaner CLEANER = Cleaner.create(
             task -> Thread.ofPlatform().name("message-memory").daemon().unstarted(task));
 
@@ -45,8 +45,8 @@ final class MessageMemory {
     }
 
     /**
-     * The memory behind a buffer that was allocated here, with the reader index where the buffer's position is and the
-     * prefix's room before it; null for any other buffer.
+     * Takes the pooled memory that backs a buffer allocated here, or returns null for any other buffer. The reader
+     * index is at the buffer's position, with space for the prefix before it.
      */
     @Nullable
     ByteBuf take(ByteBuffer view) {
@@ -62,7 +62,7 @@ final class MessageMemory {
         return null;
     }
 
-    /** Gives back what was lent and not taken; nobody uses it any more. */
+    /** Releases the buffers that were lent and not taken. They must no longer be in use. */
     void release() {
         for (Loan loan = first; loan != null; loan = loan.next) {
             loan.take().release();
@@ -103,7 +103,7 @@ final class MessageMemory {
         }
     }
 
-    /** Knows the memory but not the view, whose end it waits for. */
+    /** The cleanup action. It must not reference the view, or the view would never become unreachable. */
     private static final class Return implements Runnable {
         final ByteBuf memory;
         final AtomicBoolean done = new AtomicBoolean();

@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a request's bytes into messages. A message that lies in one piece of network memory is delivered from there;
- * only what is split over pieces, or not wanted yet, is copied and kept.
+ * Splits a request's bytes into messages. A message within one network buffer is delivered in place. Bytes are copied
+ * only if a message spans buffers or has not been requested yet.
  */
 final class MessageReader {
     private static final int COMPRESSED = 1;
@@ -19,25 +19,25 @@ final class MessageReader {
     private @Nullable ByteBuf kept;
 
     /**
-     * For one call.
+     * Creates the reader for one call.
      *
-     * @param gzip whether messages with the flag for it are compressed with gzip, as opposed to being wrong
+     * @param gzip true if the compressed flag means gzip, false if the flag is an error
      */
     MessageReader(int maxMessageBytes, boolean gzip) {
         this.maxMessageBytes = maxMessageBytes;
         this.gzip = gzip;
     }
 
-    /** Takes messages out. */
+    /** Receives messages. */
     interface Sink {
-        /** Whether another message is wanted now. */
+        /** Returns true if another message can be delivered now. */
         boolean wantsMessage();
 
-        /** One message, valid during this call. */
+        /** Receives one message. The buffer is valid only during this call. */
         void message(ByteBuffer message);
     }
 
-    /** Delivers what is complete and wanted, of what was kept and of this, and keeps the rest. */
+    /** Delivers the complete, requested messages from the buffered bytes and this data, and buffers the rest. */
     void read(ByteBuf data, ByteBufAllocator allocator, Sink sink) throws MalformedRequest {
         ByteBuf before = kept;
         if (before != null) {
@@ -56,7 +56,7 @@ final class MessageReader {
         }
     }
 
-    /** Bytes that were kept. */
+    /** Returns the number of buffered bytes. */
     int keptBytes() {
         return kept == null ? 0 : kept.readableBytes();
     }
@@ -121,7 +121,7 @@ final class MessageReader {
         }
     }
 
-    /** A request that ends its call. */
+    /** Thrown for a malformed request, which ends its call. */
     static final class MalformedRequest extends Exception {
         private static final long serialVersionUID = 1L;
         private final StatusCode code;

@@ -9,11 +9,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A stream that sends gRPC messages. A message comes in one of three forms: a {@link ByteBuf} of {@link MessageMemory}
- * with room for the prefix in front, a plain {@link ByteBuffer}, or an array of such parts.
+ * A stream that sends gRPC messages. A message has one of three forms: a {@link ByteBuf} from {@link MessageMemory}
+ * with space for the prefix, a plain {@link ByteBuffer}, or an array of such parts.
  */
 abstract class MessageStream extends Http2Stream {
-    /** Small parts of a large message are gathered into pieces of at most this size. */
+    /** Small parts of a large message are coalesced into chunks of at most this size. */
     private static final int GATHER = 65536;
 
     private final MessageMemory memory = new MessageMemory();
@@ -31,20 +31,20 @@ abstract class MessageStream extends Http2Stream {
     }
 
     /**
-     * Takes back what was lent and not sent; on the thread that uses the call, which uses it no more. Not for streams:
-     * those may be ended from elsewhere while their next message is written.
+     * Releases the buffers that were lent and not sent. Called on the call's thread after its last use of the call.
+     * Unsafe for streaming calls, which another thread may end while their next message is being written.
      */
     final void takeBack() {
         memory.release();
     }
 
-    /** The form in which a message waits; on the thread that uses the call. */
+    /** Converts a message to its queued form. Called on the thread that uses the call. */
     final Object form(ByteBuffer message) {
         ByteBuf own = memory.take(message);
         return own == null ? message : own;
     }
 
-    /** The form in which a message of parts waits. */
+    /** Converts a multipart message to its queued form. */
     final Object form(List<ByteBuffer> parts) {
         if (parts.size() == 1) {
             return form(parts.getFirst());
@@ -77,7 +77,7 @@ abstract class MessageStream extends Http2Stream {
         throw new IllegalArgumentException("not a message");
     }
 
-    /** Gives up a message that will not be sent. */
+    /** Releases a message that will not be sent. */
     static void drop(Object message) {
         if (message instanceof ByteBuf own) {
             own.release();
@@ -88,12 +88,12 @@ abstract class MessageStream extends Http2Stream {
         }
     }
 
-    /** Sends what goes in front of a message of this size, whose parts follow by themselves; on the event loop. */
+    /** Sends the prefix of a message of this size, whose parts follow separately. Event loop only. */
     final void beginMessage(int size) {
         send(prefix(allocator().directBuffer(MessageMemory.PREFIX), size));
     }
 
-    /** Sends a part of a message that has begun; on the event loop. */
+    /** Sends a part of the current message. Event loop only. */
     final void sendPart(Object part) {
         switch (part) {
             case ByteBuf own -> send(own);

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The methods by path, as the paths come off the wire: an ASCII string keeps its hash, and on one connection it is the
- * same object each time.
+ * Looks up methods by their path as it arrives on the wire. An ASCII string caches its hash, and is the same object for
+ * every request of a connection.
  */
 final class MethodTable {
     private final Map<CharSequence, ApiMethod> methods = new HashMap<>();
@@ -29,7 +29,7 @@ final class MethodTable {
         return methods.get(path instanceof AsciiString ? path : AsciiString.of(path));
     }
 
-    /** Why {@link #find} found nothing, in the words that etcd's clients know. */
+    /** Returns the error message, as etcd's clients know it, for a path that {@link #find} did not find. */
     String explainMissing(String path) {
         int slash = path.lastIndexOf('/');
         if (slash <= 0) {

@@ -3,11 +3,11 @@ package dev.quoin.transport.grpc.client;
 import dev.quoin.api.transport.CallListener;
 
 /**
- * The response of a unary call that is sent piece by piece, as the client takes it. The pieces come from the thread
- * that answers; the rest is on the event loop.
+ * A unary response that is sent in chunks, at the pace of the client. The responding thread supplies the chunks;
+ * everything else runs on the event loop.
  */
 final class PiecewiseResponse {
-    /** A reader thread makes about so much in one go. */
+    /** About the amount that a reader thread produces in one step. */
     private static final long READY_BYTES = 512 << 10;
 
     private final UnaryCall call;
@@ -24,7 +24,7 @@ final class PiecewiseResponse {
         toCome = size;
     }
 
-    /** Sends what goes before the first piece. */
+    /** Sends the headers and the message prefix. */
     void begin() {
         if (!call.isOver()) {
             begun = true;
@@ -34,7 +34,7 @@ final class PiecewiseResponse {
         }
     }
 
-    /** Takes a piece; on the thread that answers. */
+    /** Queues a chunk. Called on the responding thread. */
     void send(Object piece) {
         int bytes = MessageStream.size(piece);
         backlog.add(bytes);
@@ -49,7 +49,10 @@ final class PiecewiseResponse {
         });
     }
 
-    /** Where memory is short, each response has one piece on its way at least, or none would ever end. */
+    /**
+     * Returns true if another chunk may be sent. Even if memory is low, each response may have one chunk in flight;
+     * otherwise none would ever finish.
+     */
     boolean isReady() {
         return backlog.isEmpty() || backlog.isShort() && !call.pieces().areShort();
     }
@@ -64,7 +67,7 @@ final class PiecewiseResponse {
 
     void drainedTo(long pending) {
         if (backlog.drainedTo(pending) || backlog.isEmpty()) {
-            // Not from here, which may be inside the sending of another piece.
+            // Defer the callback, because this may run while another chunk is being sent.
             call.queue().execute(this::ready);
         }
     }

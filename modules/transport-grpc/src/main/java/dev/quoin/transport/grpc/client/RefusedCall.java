@@ -4,7 +4,7 @@ import dev.quoin.transport.grpc.http2.Http2Connection;
 import dev.quoin.transport.grpc.http2.Http2Stream;
 import io.netty.buffer.ByteBuf;
 
-/** A call that gets its answer from its headers alone. */
+/** A call that is refused on the basis of its headers alone. */
 final class RefusedCall extends Http2Stream {
     private final byte[] answer;
 

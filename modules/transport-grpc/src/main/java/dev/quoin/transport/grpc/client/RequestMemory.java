@@ -22,13 +22,17 @@ final class RequestMemory {
 
     private record Claim(long bytes, Runnable granted) {}
 
-    /** @param maxHeldBytes the memory of the port above which requests are refused */
+    /**
+     * Creates the accounting for one port.
+     *
+     * @param maxHeldBytes the memory of the port above which requests are refused
+     */
     RequestMemory(long maxHeldBytes) {
         limit = Math.max(1, maxHeldBytes / 8);
         pauseAbove = pauseThreshold(maxHeldBytes);
     }
 
-    /** The rest is for granted requests, and for one more read of each connection. */
+    /** Returns the threshold for pausing reads. The rest is for granted requests and one more read per connection. */
     static long pauseThreshold(long maxHeldBytes) {
         return maxHeldBytes / 8 * 3;
     }
@@ -39,9 +43,10 @@ final class RequestMemory {
     }
 
     /**
-     * Reserves memory now and returns true, or later.
+     * Reserves memory and returns true, or queues the reservation and returns false.
      *
-     * @param granted runs after a later reservation, on any thread and under this object's lock; must not block
+     * @param granted runs when a queued reservation succeeds, on any thread and under this object's lock; must not
+     *     block
      */
     synchronized boolean reserve(long bytes, Runnable granted) {
         if (reserved < limit) {

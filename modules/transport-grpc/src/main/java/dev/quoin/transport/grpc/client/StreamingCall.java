@@ -12,9 +12,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A call with any number of messages, both ways under flow control. */
+/** A call with any number of messages, with flow control in both directions. */
 final class StreamingCall extends GrpcCall {
-    /** A handler is asked to pause when this much has not left yet. */
+    /** The number of unsent bytes at which the handler is asked to pause. */
     private static final long READY_BYTES = 65536;
 
     private final StreamHandler handler;
@@ -22,7 +22,7 @@ final class StreamingCall extends GrpcCall {
 
     private final Backlog backlog = new Backlog(READY_BYTES);
 
-    // Of the event loop.
+    // Event loop only.
     private @Nullable CallListener listener;
     private long wanted;
     private int received;
@@ -103,12 +103,13 @@ final class StreamingCall extends GrpcCall {
         tell(to -> to.onMessage(message));
     }
 
-    /** After messages were delivered: lets the client send as much again, and tells of its end. */
+    /** Returns flow control credit for delivered messages, and reports a half-close to the handler. */
     private void settle() {
         if (isOver()) {
             return;
         }
-        // An incomplete message that is wanted must not wait for a window that only its completion would open.
+        // Return credit for an incomplete message that the handler has requested. Otherwise it could wait for a window
+        // that only its completion would open.
         int waiting = wanted > 0 ? 0 : keptBytes();
         int done = owed - waiting;
         if (done > 0) {
@@ -207,7 +208,7 @@ final class StreamingCall extends GrpcCall {
 
     private void tellReady(boolean again) {
         if (again) {
-            // Not from here, which may be inside the handler's own send.
+            // Defer the callback, because this may run inside the handler's own send.
             queue().execute(this::ready);
         }
     }
@@ -236,7 +237,7 @@ final class StreamingCall extends GrpcCall {
         if (!isOver()) {
             ending = true;
             if (isInsideMessage()) {
-                // No status can follow a part of a message.
+                // A status cannot follow a partly sent message.
                 reset(Http2Error.INTERNAL_ERROR);
             } else {
                 endWith(code, message);
@@ -244,13 +245,13 @@ final class StreamingCall extends GrpcCall {
         }
     }
 
-    // ---- the course
+    // ---- lifecycle
 
     private boolean isOver() {
         return ending || isClosed() || isCancelled();
     }
 
-    /** Calls the handler; what it throws ends its call, not the connection. */
+    /** Calls the handler. An exception ends the call, not the connection. */
     private void tell(Telling telling) {
         CallListener to = listener;
         if (to == null) {
@@ -263,7 +264,7 @@ final class StreamingCall extends GrpcCall {
         }
     }
 
-    /** Watches go on: their client would only ask for the same again. */
+    /** Never refuses client streams such as watches, because the client would only request the same data again. */
     @Override
     boolean mayBeRefused() {
         return oneRequest;

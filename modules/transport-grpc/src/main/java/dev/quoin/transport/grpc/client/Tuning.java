@@ -3,10 +3,10 @@ package dev.quoin.transport.grpc.client;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
+ * The optimization settings of this module. Zero or false disables one; benchmarks/tricks measures the effect.
  *
- * @param keptPieces pieces of memory that stay for the next large answer. A list maps and zeroes less; up to 64 MiB
- *     stay for some seconds
+ * @param keptPieces the number of chunks pooled for the next large response. A list maps and zeroes less memory; up to
+ *     64 MiB is retained for a few seconds
  */
 record Tuning(int keptPieces) {
     /** Reads the knobs. */

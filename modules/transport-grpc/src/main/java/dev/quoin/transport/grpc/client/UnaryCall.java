@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request, one response. The response waits in the call itself until the call is closed, so that an answer from
- * another thread is one entry in the loop's queue, which is this object.
+ * A call with one request and one response. The call holds the response until it is closed, so a response from another
+ * thread costs one entry in the loop's queue: this object.
  */
 final class UnaryCall extends GrpcCall implements Runnable {
     /** A request of up to this size fits into the narrowest window, with room for padding, and needs no grant. */
@@ -24,12 +24,12 @@ final class UnaryCall extends GrpcCall implements Runnable {
     private boolean delivered;
     private boolean ended;
 
-    // Written by the thread that answers, read on the loop behind the queue's hand-over.
+    // Written by the responding thread and read on the event loop. The loop's queue provides the happens-before edge.
     private @Nullable Object response;
     private StatusCode code = StatusCode.OK;
     private String text = "";
     private volatile boolean answered;
-    /** Null unless the response is sent in pieces. */
+    /** Null unless the response is sent in chunks. */
     private volatile @Nullable PiecewiseResponse pieces;
 
     UnaryCall(CallOpener client, Http2Connection connection, int id, CallHead head, UnaryHandler handler) {
@@ -168,7 +168,7 @@ final class UnaryCall extends GrpcCall implements Runnable {
         }
     }
 
-    /** Sends the answer; on the event loop. */
+    /** Sends the response. Runs on the event loop. */
     @Override
     public void run() {
         Object message = response;
@@ -188,20 +188,20 @@ final class UnaryCall extends GrpcCall implements Runnable {
         }
         PiecewiseResponse begun = pieces;
         if (begun != null && !begun.isComplete()) {
-            // Part of a message was sent: no status can follow it.
+            // A status cannot follow a partly sent message.
             reset(Http2Error.INTERNAL_ERROR);
             return;
         }
         endWith(code, text);
     }
 
-    /** Sends headers and the message's size; its pieces follow. */
+    /** Sends the headers and the message size. The chunks follow. */
     void beginPieces(int size) {
         beginResponse();
         beginMessage(size);
     }
 
-    // ---- the course
+    // ---- lifecycle
 
     boolean isOver() {
         return isClosed() || ended;
@@ -219,13 +219,13 @@ final class UnaryCall extends GrpcCall implements Runnable {
         return begun != null && begun.isInsideMessage();
     }
 
-    /** What has begun to be sent is sent to its end. */
+    /** Never refuses a chunked response that has started. */
     @Override
     boolean mayBeRefused() {
         return pieces == null;
     }
 
-    /** There is one message, which comes by itself. */
+    /** Does nothing: the single request message is delivered automatically. */
     @Override
     public void request(int messages) {}
 

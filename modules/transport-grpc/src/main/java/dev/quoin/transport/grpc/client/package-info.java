@@ -1,4 +1,4 @@
-/** gRPC calls of clients, as bytes, on top of HTTP/2 streams. */
+/** Client gRPC calls over HTTP/2 streams, with messages as raw bytes. */
 @NullMarked
 package dev.quoin.transport.grpc.client;
 

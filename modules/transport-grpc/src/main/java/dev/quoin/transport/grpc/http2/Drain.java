@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The graceful end of a connection (RFC 9113, section 6.8). The first GOAWAY asks the client to open no more streams
- * but still accepts those that are on their way; a ping behind it shows when the client has read it; then the second
- * one is final, and the connection closes with its last stream.
+ * Shuts down a connection gracefully (RFC 9113, section 6.8). The first GOAWAY asks the client to open no more streams,
+ * but accepts those in flight. A ping after it shows when the client has read it. The second GOAWAY is final, and the
+ * connection closes after its last stream.
  */
 final class Drain {
     private static final long PING = 0x676f_2061_7761_7921L;
@@ -54,7 +54,7 @@ final class Drain {
         return last;
     }
 
-    /** Called when the last stream has gone. */
+    /** Called when the last stream has closed. */
     void idle() {
         if (last && connection.streams().isEmpty() && !connection.isClosing()) {
             connection.closeAfterFlush();

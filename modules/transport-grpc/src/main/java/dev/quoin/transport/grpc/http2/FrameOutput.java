@@ -8,13 +8,13 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames that leave a connection. Small ones are put one behind the other into a chunk, which goes to the channel
- * as one write: for the usual response of some hundred bytes a copy is cheaper than a buffer of its own in the
- * channel's queue. Large payloads go as they are.
+ * Writes the outbound frames of a connection. Small frames are appended to a chunk that goes to the channel as one
+ * write: for a typical response of a few hundred bytes, a copy is cheaper than a separate buffer in the channel's
+ * queue. Large payloads are not copied.
  */
 final class FrameOutput {
     /**
-     * The RFC's limit until a peer allows more; more brings nothing, and lets streams share a connection less evenly.
+     * The RFC's default frame size limit. Larger frames gain nothing and make streams share a connection less fairly.
      */
     static final int MAX_FRAME = 16384;
 
@@ -23,15 +23,15 @@ final class FrameOutput {
     private static final int ACK = 0x1;
     private static final int END_HEADERS = 0x4;
 
-    /** Says within headers that the table has room for nothing. */
+    /** The HPACK instruction that sets the dynamic table size to 0. */
     private static final int NO_TABLE = 0x20;
 
-    /** A lonely answer fits the first chunk; a batch gets larger ones. */
+    /** A single response fits in the first chunk; a batch gets larger chunks. */
     private static final int FIRST_CHUNK = 2048;
 
     private static final int NEXT_CHUNK = 16384;
 
-    /** A chunk with less room than this is not worth keeping. */
+    /** A chunk with less free space than this is not worth keeping. */
     private static final int LEAST_REST = 256;
 
     private final ChannelHandlerContext ctx;
@@ -44,7 +44,7 @@ final class FrameOutput {
         this.ctx = ctx;
     }
 
-    /** Room for this many bytes in the chunk; the caller writes exactly as many. */
+    /** Returns a chunk with space for this many bytes. The caller must write exactly that many. */
     private ByteBuf room(int bytes) {
         ByteBuf current = chunk;
         if (current != null && current.writableBytes() >= bytes) {
@@ -61,7 +61,7 @@ final class FrameOutput {
 
     private ByteBuf frame(int length, int type, int flags, int streamId, int bytesHere) {
         ByteBuf out = room(HEADER + bytesHere);
-        // Length, type, flags and the stream's first three bytes at once.
+        // Write the length, type, flags and first three bytes of the stream ID at once.
         out.writeLong(((long) length << 40) | ((long) type << 32) | ((long) flags << 24) | (streamId >>> 8));
         out.writeByte(streamId);
         return out;
@@ -79,15 +79,15 @@ final class FrameOutput {
     }
 
     /**
-     * The client wants a smaller table of headers than it began with. The next headers must say that ours is no larger,
-     * though none is used (RFC 7541, section 4.2); it stays without room, so that is said once.
+     * Handles a client that has reduced its header table size. The next header block must acknowledge this even though
+     * the table is unused (RFC 7541, section 4.2). The size is set to 0, so one update is enough.
      */
     void shrinkHeaderTable() {
         tellsTable = !toldTable;
         toldTable = true;
     }
 
-    /** Begins a DATA frame whose payload the caller writes into the buffer returned, all of it, at once. */
+    /** Begins a DATA frame. The caller must immediately write the whole payload into the returned buffer. */
     ByteBuf data(int streamId, int length) {
         return frame(length, Http2FrameTypes.DATA, 0, streamId, length);
     }
@@ -97,20 +97,20 @@ final class FrameOutput {
         frame(length, Http2FrameTypes.DATA, 0, streamId, 0);
     }
 
-    /** Payload bytes by value. */
+    /** Appends payload bytes by copying them. */
     void copy(ByteBuf from, int length) {
         room(length).writeBytes(from, length);
     }
 
-    /** Payload bytes by reference; takes over the buffer. */
+    /** Appends payload bytes without copying, and takes ownership of the buffer. */
     void pass(ByteBuf bytes) {
         handOverWritten();
         ctx.write(bytes, ctx.voidPromise());
     }
 
     /**
-     * Gives the channel what is in the chunk, and keeps the rest of it for what follows: between large payloads there
-     * are only the headers of their frames.
+     * Passes the written part of the chunk to the channel and keeps the free part for reuse, because only frame headers
+     * are written between large payloads.
      */
     private void handOverWritten() {
         ByteBuf current = chunk;
@@ -151,7 +151,7 @@ final class FrameOutput {
         out.writeInt(lastStreamId).writeInt((int) error.code()).writeBytes(text);
     }
 
-    /** Gives the chunk to the channel. */
+    /** Passes the chunk to the channel. */
     void handOver() {
         ByteBuf full = chunk;
         chunk = null;
@@ -165,7 +165,7 @@ final class FrameOutput {
         }
     }
 
-    /** Gives everything to the channel and the channel's queue to the network. */
+    /** Passes all output to the channel and flushes it. */
     void flush() {
         handOver();
         batch = false;

@@ -2,7 +2,7 @@ package dev.quoin.transport.grpc.http2;
 
 import java.util.concurrent.TimeUnit;
 
-/** Finds clients that send more frames of a kind in a second than any use of them can explain. */
+/** Detects clients that send more frames of one type per second than any legitimate use needs. */
 final class FrameRate {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
@@ -14,7 +14,7 @@ final class FrameRate {
         this.maxPerSecond = maxPerSecond;
     }
 
-    /** Whether this frame is one too many. */
+    /** Counts a frame, and returns true if it exceeds the limit. */
     boolean exceeded(long nowNanos) {
         if (count == 0 || nowNanos - since > SECOND) {
             since = nowNanos;
@@ -23,7 +23,7 @@ final class FrameRate {
         return ++count > maxPerSecond;
     }
 
-    /** Whether there are not too many any more. */
+    /** Returns true if the rate is within the limit again. */
     boolean isCalm(long nowNanos) {
         return count <= maxPerSecond || nowNanos - since > SECOND;
     }

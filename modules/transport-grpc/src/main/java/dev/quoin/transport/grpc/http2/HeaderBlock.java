@@ -4,8 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Builds compressed headers (RFC 7541) of static and literal fields only. They touch no dynamic table, so a block can
- * be built once and sent on every connection, at the price of some twenty bytes on the wire.
+ * Builds HPACK header blocks (RFC 7541) from static and literal fields only. A block uses no dynamic table, so it can
+ * be built once and sent on any connection, at a cost of about 20 bytes on the wire.
  */
 public final class HeaderBlock {
     private static final int INDEXED = 0x80;
@@ -14,9 +14,9 @@ public final class HeaderBlock {
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
 
-    /** The response's status; comes first. */
+    /** Adds the response status, which must come first. */
     public HeaderBlock status(int code) {
-        // The static table holds the whole field for these: entries 8 to 14.
+        // Static table entries 8 to 14 hold the whole field for these codes.
         int index = switch (code) {
             case 200 -> 8;
             case 204 -> 9;
@@ -36,14 +36,14 @@ public final class HeaderBlock {
         return this;
     }
 
-    /** What the body is. */
+    /** Adds the content type. */
     public HeaderBlock contentType(String value) {
         integer(0, 4, CONTENT_TYPE_NAME);
         string(value);
         return this;
     }
 
-    /** Any other header. */
+    /** Adds any other header. */
     public HeaderBlock field(String lowerCaseName, String value) {
         bytes.write(0);
         string(lowerCaseName);
@@ -51,7 +51,7 @@ public final class HeaderBlock {
         return this;
     }
 
-    /** The block. */
+    /** Returns the encoded block. */
     public byte[] build() {
         return bytes.toByteArray();
     }
@@ -62,7 +62,7 @@ public final class HeaderBlock {
         bytes.write(ascii, 0, ascii.length);
     }
 
-    /** An integer with a prefix of some bits, RFC 7541 section 5.1. */
+    /** Writes a prefixed integer (RFC 7541, section 5.1). */
     private void integer(int high, int prefixBits, int value) {
         int limit = (1 << prefixBits) - 1;
         if (value < limit) {

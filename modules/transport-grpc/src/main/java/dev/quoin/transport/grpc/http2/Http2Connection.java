@@ -24,16 +24,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection, from behind the preface. Reads frames, keeps the table of streams, and writes once for all
- * that one read, or one batch of answers from other threads, has caused.
+ * A client's HTTP/2 connection, after the preface. Reads frames, maintains the stream table, and flushes once per read
+ * or per batch of responses from other threads. Owned by the connection's event loop.
  */
 public final class Http2Connection extends ByteToMessageDecoder implements Flushable {
     private static final Logger LOG = LoggerFactory.getLogger(Http2Connection.class);
 
-    /** Unsent output above which nothing more is read. */
+    /** The amount of unsent output above which reading pauses. */
     private static final long MAX_CONTROL_BYTES = 1024 * 1024;
 
-    /** The time for which a connection takes turns after its last wait. A client that gets little always seems calm. */
+    /**
+     * The time for which a connection stays throttled after its last wait. A throttled client always appears to be
+     * within the rate limits.
+     */
     private static final long GIVING_WAY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The initial stream window under backpressure: enough for reads, lease renewals and watch requests. */
@@ -47,7 +50,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     private final PingPolicy pings;
     private final Http2FrameReader reader;
 
-    // Set when the handler joins its channel, which is before anything else happens.
+    // Set when the handler is added to its channel, before any other event.
     private ChannelHandlerContext ctx;
     private FrameOutput output;
     private SendScheduler sender;
@@ -67,10 +70,10 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     private final HeldMemory.Share held;
 
     /**
-     * For a channel of this loop.
+     * Creates the handler for a channel of this event loop.
      *
-     * @param memory for unfinished requests, of all connections together
-     * @param established runs when the client has sent its settings, and so is a client
+     * @param memory the budget for incomplete requests, shared by all connections
+     * @param established runs when the client has sent its SETTINGS frame, which completes the handshake
      */
     @SuppressWarnings("NullAway.Init")
     public Http2Connection(
@@ -86,22 +89,21 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
 
     // ---- for streams and their owners
 
-    /** The limits. */
+    /** Returns the connection's limits. */
     public Http2Options options() {
         return options;
     }
 
-    /** The queue through which other threads reach this connection. */
+    /** Returns the queue through which other threads reach this connection. */
     public LoopQueue loop() {
         return loop;
     }
 
-    /** The channel. */
     public Channel channel() {
         return ctx.channel();
     }
 
-    /** Counts memory kept for requests that are not complete or not wanted yet; false when it is too much. */
+    /** Counts memory held for incomplete or undelivered requests. Returns false if a limit is exceeded. */
     public boolean hold(int bytes) {
         heldBytes += bytes;
         return held.hold(heldBytes) && heldBytes <= options.maxHeldBytes();
@@ -172,13 +174,13 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         drain.answered(data);
     }
 
-    /** A stream has written. */
+    /** Records that a stream has written a frame. */
     void sentOnStream() {
         pings.sent();
         touched();
     }
 
-    /** Something was written, or may be: flush when the work at hand is done. */
+    /** Schedules a flush after the current batch of work. */
     void touched() {
         if (!touched) {
             touched = true;
@@ -195,7 +197,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         }
     }
 
-    /** Takes up a stream, or refuses it. */
+    /** Opens a stream, or refuses it. */
     void open(int streamId, RequestHeaders headers, boolean endOfStream) {
         if (streams.size() >= options.maxConcurrentStreams() || drain.refusesStreams()) {
             output.reset(streamId, Http2Error.REFUSED_STREAM);
@@ -210,19 +212,19 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         stream.opened();
     }
 
-    /** Whether so much waits to be sent that new work should be refused. */
+    /** Returns true if so much output is queued that new calls should be refused. */
     public boolean isOverloaded() {
         return sender.queuedBytes() > options.maxQueuedBytes();
     }
 
-    // ---- ending
+    // ---- shutdown
 
-    /** Lets the client finish what it has begun, then closes; on the event loop. */
+    /** Closes the connection after its active streams finish. Event loop only. */
     public void drain() {
         drain.begin();
     }
 
-    /** Tells the client why and closes; streams under way end. */
+    /** Sends GOAWAY with the reason, aborts the active streams and closes the connection. */
     void fail(Http2Error error, String reason) {
         if (closing) {
             return;
@@ -236,7 +238,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         }
     }
 
-    /** The client costs more than it asks for: from now on its frames wait until others had their turn. */
+    /** Throttles an abusive connection: from now on its frames wait for a time slice. */
     void giveWay() {
         if (turnstile == null) {
             gaveWay = System.nanoTime();
@@ -248,7 +250,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         return turnstile != null;
     }
 
-    /** Begins a call when all that has come is read: the client may have taken it back already. */
+    /** Defers the start of a call until the available input is read, because the client may already have reset it. */
     void postpone(Http2Stream stream, ByteBuf rest) {
         ByteBuf kept = rest.retainedSlice();
         postponed.add(() -> {
@@ -291,13 +293,13 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     }
 
     private void abortStreams() {
-        // A copy, because streams leave the table as they end.
+        // Iterate over a copy, because streams remove themselves from the table.
         for (Http2Stream stream : streams.values().toArray(new Http2Stream[0])) {
             stream.abort();
         }
     }
 
-    // ---- the channel's events
+    // ---- channel events
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
@@ -344,7 +346,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
             flush();
         }
         pauseReadingWhenStuck();
-        // Not the superclass's way: it would go on reading although reading is paused.
+        // Do not call the superclass, which would keep reading even though reading is paused.
         discardSomeReadBytes();
         context.fireChannelReadComplete();
     }
@@ -365,8 +367,8 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     }
 
     /**
-     * Messages wait in their streams while the channel is full, but headers and control frames do not: at some point,
-     * what causes them is not read.
+     * Pauses reading if too much output is unsent. Messages wait in their streams while the channel is full, but
+     * headers and control frames do not, so the input that causes them must be stopped.
      */
     private void pauseReadingWhenStuck() {
         if (paused || ctx.channel().bytesBeforeWritable() > MAX_CONTROL_BYTES) {
@@ -394,7 +396,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // A broken connection is a client's everyday end.
+        // Broken client connections are routine.
         LOG.debug("connection of {} broke", context.channel().remoteAddress(), cause);
         context.close();
     }

@@ -3,18 +3,18 @@ package dev.quoin.transport.grpc.http2;
 import java.time.Duration;
 
 /**
- * What a connection may do and cost.
+ * The limits of a connection.
  *
- * @param maxConcurrentStreams streams a client may have open at a time; further ones are refused
- * @param streamWindow bytes a client may send on a stream ahead of what is consumed
- * @param connectionWindow bytes a client may have under way on the connection
- * @param maxHeaderListSize bytes of a request's headers, as HTTP/2 counts them
- * @param maxHeldBytes bytes of unfinished or unwanted messages kept for one connection; a stream that needs more is
+ * @param maxConcurrentStreams the number of streams that a client may have open; further ones are refused
+ * @param streamWindow the unconsumed bytes that a client may send on a stream
+ * @param connectionWindow the bytes that a client may have in flight on the connection
+ * @param maxHeaderListSize the size of a request's headers in bytes, as HTTP/2 counts them
+ * @param maxHeldBytes the bytes of incomplete or undelivered messages per connection; a stream that needs more is
  *     refused
- * @param maxQueuedBytes bytes of responses waiting for one connection, above which it gets no new streams
- * @param pingMinTime a client that pings more often is disconnected
- * @param keepAliveInterval silence after which the server pings; zero for never
- * @param keepAliveTimeout how long a ping's answer may take
+ * @param maxQueuedBytes the queued response bytes per connection above which new streams are refused
+ * @param pingMinTime the minimum ping interval; a client that pings more often is disconnected
+ * @param keepAliveInterval the idle time after which the server pings; zero for never
+ * @param keepAliveTimeout the time to wait for a ping acknowledgment
  */
 public record Http2Options(
         int maxConcurrentStreams,

@@ -6,11 +6,11 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream: what of the response waits to be sent, the windows both ways, and which sides have ended. Its owner
- * extends it, so that a request is one object. On the event loop only.
+ * An HTTP/2 stream: its queued output, both flow control windows, and which sides have ended. The owner subclasses it,
+ * so that a request is a single object. Event loop only.
  */
 public abstract class Http2Stream {
-    /** Payload pieces up to this size are copied behind the frame's header. */
+    /** Payload chunks up to this size are copied after the frame header. */
     private static final int COPY_MAX = 2048;
 
     private final Http2Connection connection;
@@ -24,7 +24,7 @@ public abstract class Http2Stream {
     private long pending;
     private byte @Nullable [] trailers;
 
-    /** For a stream that the client has just opened. */
+    /** Creates a stream that the client has just opened. */
     protected Http2Stream(Http2Connection connection, int id) {
         this.connection = connection;
         this.id = id;
@@ -34,37 +34,36 @@ public abstract class Http2Stream {
 
     // ---- for the owner
 
-    /** The stream exists; its headers are those it was made for. */
+    /** Called once the stream is registered with its connection. */
     protected abstract void opened();
 
-    /** Bytes of the request; valid during this call. What is dealt with is reported by {@link #consumed}. */
+    /** Receives request bytes, which are valid only during this call. Report processed bytes with {@link #consumed}. */
     protected abstract void received(ByteBuf data, boolean last);
 
-    /** The stream ended from outside: reset by the client, or the connection is gone. */
+    /** Called if the client resets the stream or the connection is lost. */
     protected abstract void aborted();
 
-    /** Some of what waited has been sent. */
+    /** Called after some queued output has been sent. */
     protected abstract void drained();
 
-    /** The stream has ended, in whichever way; called once, last. */
+    /** Called when the stream has ended for any reason, exactly once. */
     protected abstract void ended();
 
-    /** The connection. */
     protected final Http2Connection connection() {
         return connection;
     }
 
-    /** Whether the stream has ended. */
+    /** Returns true if the stream has ended. */
     protected final boolean isClosed() {
         return closed;
     }
 
-    /** Whether the client has sent all it will. */
+    /** Returns true if the client has half-closed the stream. */
     protected final boolean hasRemoteEnded() {
         return remoteEnded;
     }
 
-    /** Bytes that wait to be sent. */
+    /** Returns the number of queued output bytes. */
     protected final long pendingBytes() {
         return pending;
     }
@@ -75,12 +74,12 @@ public abstract class Http2Stream {
         connection.sentOnStream();
     }
 
-    /** Whether {@link #sendNow} may be used for this many bytes. */
+    /** Returns true if {@link #sendNow} may be used for this many bytes. */
     protected final boolean canSendNow(int bytes) {
         return pending == 0 && bytes <= sendWindow && connection.sender().allows(bytes);
     }
 
-    /** Sends that many bytes, which the caller writes into the buffer returned, all of them, at once. */
+    /** Sends this many bytes. The caller must immediately write all of them into the returned buffer. */
     protected final ByteBuf sendNow(int bytes) {
         sendWindow -= bytes;
         connection.sender().spend(bytes);
@@ -88,7 +87,7 @@ public abstract class Http2Stream {
         return connection.output().data(id, bytes);
     }
 
-    /** Sends bytes as windows allow; takes over the buffer. */
+    /** Sends bytes as flow control allows, and takes ownership of the buffer. */
     protected final void send(ByteBuf bytes) {
         int length = bytes.readableBytes();
         if (length == 0 || closed) {
@@ -104,7 +103,7 @@ public abstract class Http2Stream {
         joinLine();
     }
 
-    /** Ends the response behind what was sent before. */
+    /** Ends the response after all queued output. */
     protected final void sendTrailers(byte[] block) {
         if (pending == 0) {
             finish(block);
@@ -113,7 +112,7 @@ public abstract class Http2Stream {
         }
     }
 
-    /** Ends the stream at once, and what waited to be sent with it. */
+    /** Resets the stream immediately and discards its queued output. */
     protected final void reset(Http2Error error) {
         if (!closed) {
             connection.output().reset(id, error);
@@ -122,12 +121,12 @@ public abstract class Http2Stream {
         }
     }
 
-    /** Lets the client send as much again. */
+    /** Returns flow control credit for processed bytes. */
     protected final void consumed(int bytes) {
         announce(receiveWindow.consume(bytes, connection.streamWindow()));
     }
 
-    /** Lets the client send so many bytes beyond its window. */
+    /** Lets the client send this many bytes beyond its window. */
     protected final void extendWindow(int bytes) {
         announce(receiveWindow.extend(bytes));
     }
@@ -149,12 +148,12 @@ public abstract class Http2Stream {
         remoteEnded = true;
     }
 
-    /** Counts received bytes; false when the client sent more than allowed. */
+    /** Counts received bytes. Returns false if the client exceeded its window. */
     final boolean receive(int bytes) {
         return receiveWindow.receive(bytes);
     }
 
-    /** Changes the send window; false when it overflows. */
+    /** Adjusts the send window. Returns false on overflow. */
     final boolean raiseSendWindow(int increment) {
         long raised = (long) sendWindow + increment;
         if (raised > Integer.MAX_VALUE) {
@@ -175,7 +174,7 @@ public abstract class Http2Stream {
         connection.touched();
     }
 
-    /** Sends one frame, and stays in line if there is more. */
+    /** Sends one frame, and requeues the stream if it has more output. */
     final void takeTurn() {
         inLine = false;
         if (closed || pending == 0 || sendWindow <= 0) {
@@ -206,7 +205,7 @@ public abstract class Http2Stream {
         connection.sentOnStream();
     }
 
-    @SuppressWarnings("NullAway") // pending > 0 means that there is a piece
+    @SuppressWarnings("NullAway") // pending > 0 implies that a chunk is queued
     private int writePiece(int atMost) {
         ByteBuf piece = pieces.peek();
         int length = Math.min(atMost, piece.readableBytes());
@@ -226,13 +225,13 @@ public abstract class Http2Stream {
         connection.output().headers(id, block, true);
         connection.sentOnStream();
         if (!remoteEnded) {
-            // The response is complete; what the client may still send is of no interest (RFC 9113, section 8.1).
+            // The response is complete, so the rest of the request is not needed (RFC 9113, section 8.1).
             connection.output().reset(id, Http2Error.NO_ERROR);
         }
         close();
     }
 
-    /** Ends the stream from outside. */
+    /** Aborts the stream after a client reset or a connection loss. */
     final void abort() {
         if (!closed) {
             close();

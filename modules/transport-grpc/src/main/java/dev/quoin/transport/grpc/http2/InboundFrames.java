@@ -14,8 +14,8 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 
 /**
- * What each frame of the client means, RFC 9113. Netty's reader has checked the frames by themselves (lengths, stream
- * zero or not, headers); here they are checked against the state of the connection.
+ * Handles the client's frames (RFC 9113). Netty's reader has validated each frame in isolation (length, stream ID,
+ * headers); this class validates them against the connection state.
  */
 final class InboundFrames implements Http2FrameListener {
     private static final int DEFAULT_WINDOW = 65535;
@@ -28,13 +28,13 @@ final class InboundFrames implements Http2FrameListener {
      */
     private static final int MAX_RESETS = 10_000;
 
-    /** Calls taken back in a second, and pieces of requests that were refused: with more, others go first. */
+    /** The resets and frames of refused requests per second above which the connection is throttled. */
     private static final int MAX_IN_VAIN = 100;
 
-    /** Settings, priorities, goodbyes and answers to pings: a client has reason for a few. */
+    /** The limit per second on SETTINGS, PRIORITY, GOAWAY and ping acknowledgments. A client needs only a few. */
     private static final int MAX_HOUSEKEEPING = 1000;
 
-    /** A client that takes a gigabyte a second sends fewer. */
+    /** The limit per second. A client that receives 1 GB/s sends fewer. */
     private static final int MAX_WINDOW_UPDATES = 100_000;
 
     private final Http2Connection connection;
@@ -58,7 +58,7 @@ final class InboundFrames implements Http2FrameListener {
         return lastStreamId;
     }
 
-    /** Whether the client has stopped sending much in vain. */
+    /** Returns true if the rate of resets and discarded frames is within the limit again. */
     boolean isCalm() {
         return inVain.isCalm(System.nanoTime());
     }
@@ -69,7 +69,7 @@ final class InboundFrames implements Http2FrameListener {
         }
     }
 
-    /** The server's preface: its settings, and the window that it gives the connection. */
+    /** Sends the server's preface: its settings and the connection window. */
     void greet() {
         connection
                 .output()
@@ -83,7 +83,7 @@ final class InboundFrames implements Http2FrameListener {
         }
     }
 
-    /** An error that reading found. */
+    /** Handles an error from the frame reader. */
     void failed(Http2Exception e) {
         if (e instanceof Http2Exception.StreamException stream) {
             lastStreamId = Math.max(lastStreamId, stream.streamId());
@@ -188,8 +188,8 @@ final class InboundFrames implements Http2FrameListener {
     }
 
     /**
-     * The connection's window is returned at once, also for data that nobody wants, so that a stream whose data waits
-     * never stops the others. What may wait is bounded by the streams' windows and by {@link Http2Connection#hold}.
+     * Returns connection window credit immediately, even for discarded data, so that a blocked stream never stalls the
+     * others. The stream windows and {@link Http2Connection#hold} bound the buffered data.
      */
     private void countConnection(int length) throws Http2Exception {
         if (!window.receive(length)) {
@@ -203,8 +203,8 @@ final class InboundFrames implements Http2FrameListener {
     }
 
     /**
-     * Frames for streams that are gone cross with our end of them and are passed over; a stream that never was is the
-     * client's mistake.
+     * Rejects frames for a stream that was never opened. Frames for a closed stream are ignored, because they may have
+     * been in flight when it closed.
      */
     private void requireOnceOpen(int streamId) throws Http2Exception {
         if (streamId > lastStreamId || (streamId & 1) == 0) {
@@ -270,7 +270,7 @@ final class InboundFrames implements Http2FrameListener {
         if (table != null && table < Http2CodecUtil.DEFAULT_HEADER_TABLE_SIZE) {
             connection.output().shrinkHeaderTable();
         }
-        // The frame size needs no attention: we never send a frame above the least maximum.
+        // SETTINGS_MAX_FRAME_SIZE can be ignored: outbound frames never exceed its smallest legal value.
         connection.output().settingsAck();
         connection.touched();
     }
@@ -287,7 +287,7 @@ final class InboundFrames implements Http2FrameListener {
         requireCalm(housekeeping, "too_many_frames");
     }
 
-    // ---- the connection's health
+    // ---- connection health
 
     @Override
     public void onPingRead(ChannelHandlerContext ctx, long data) throws Http2Exception {

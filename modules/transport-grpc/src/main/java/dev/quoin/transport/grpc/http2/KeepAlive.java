@@ -4,7 +4,7 @@ import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Pings a client that has been silent, and closes the connection when the answer does not come. */
+/** Pings an idle client, and closes the connection if the ping is not acknowledged. */
 final class KeepAlive {
     private final Http2Connection connection;
     private final long interval;
@@ -25,7 +25,7 @@ final class KeepAlive {
         }
     }
 
-    /** The client sent something. */
+    /** Records input from the client. */
     void heard() {
         heard = true;
         if (awaitingAnswer) {

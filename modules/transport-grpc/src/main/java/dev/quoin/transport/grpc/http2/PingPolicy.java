@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds clients that ping too often, by gRPC's rule: a ping is a strike when it comes sooner after the last one than
- * allowed, more than two strikes are too many, and whatever the server sends on a stream forgives all. A client without
- * open streams has no reason to ping at all.
+ * Detects clients that ping too often, by gRPC's rule: a ping that follows the previous one too soon is a strike, more
+ * than two strikes are too many, and any server output on a stream clears the strikes. A client without open streams
+ * may ping only every 2 hours.
  */
 final class PingPolicy {
     private static final int MAX_STRIKES = 2;
@@ -21,13 +21,13 @@ final class PingPolicy {
         minNanos = minTime.toNanos();
     }
 
-    /** The server sent headers or data. */
+    /** Clears the strikes after the server has sent headers or data. */
     void sent() {
         strikes = 0;
         pinged = false;
     }
 
-    /** Whether this ping is one too many. */
+    /** Counts a ping, and returns true if it exceeds the strike limit. */
     boolean exceeded(long nowNanos, boolean hasStreams) {
         long min = hasStreams ? minNanos : IDLE_MIN_NANOS;
         if (pinged && nowNanos - lastPing < min) {

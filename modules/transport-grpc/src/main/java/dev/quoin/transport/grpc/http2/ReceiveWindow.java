@@ -1,26 +1,25 @@
 package dev.quoin.transport.grpc.http2;
 
-/** How much a client may send: what it has been allowed and has not used, and what it is owed back. */
+/** A receive window: the credit that the client has not used yet, and the credit that is due to be returned to it. */
 final class ReceiveWindow {
     private int open;
     private int owed;
 
-    /** A window of which the client knows. */
+    /** Creates a window whose size has been announced to the client. */
     ReceiveWindow(int size) {
         this.open = size;
     }
 
-    /** Counts received bytes; false when the client sent more than it was allowed. */
+    /** Counts received bytes. Returns false if the client exceeded the window. */
     boolean receive(int bytes) {
         open -= bytes;
         return open >= 0;
     }
 
     /**
-     * Bytes were dealt with. Returns the window's increment to announce, or 0 while it is too small to be worth a
-     * frame.
+     * Counts processed bytes. Returns the increment to announce, or 0 while it is too small to be worth a frame.
      *
-     * @param announcedSize the size of the window as the client knows it now, which may be narrowed
+     * @param announcedSize the window size last announced to the client, which may be narrowed
      */
     int consume(int bytes, int announcedSize) {
         owed += bytes;
@@ -33,7 +32,7 @@ final class ReceiveWindow {
         return increment;
     }
 
-    /** Opens the window by up to so many bytes more, and returns the increment to announce. */
+    /** Extends the window by up to this many bytes, and returns the increment to announce. */
     int extend(int bytes) {
         int increment = Math.min(bytes, Integer.MAX_VALUE - open - owed);
         open += increment;

@@ -9,9 +9,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers of one request in the order in which they came: two arrays' worth of references, no hash table, because a
- * request's headers are looked at once. The strings are those of the decompressor's tables, so that what repeats from
- * request to request is the same object each time.
+ * The headers of one request in arrival order. They are stored in an array instead of a hash table, because they are
+ * read only once. The strings come from the HPACK tables, so a repeated header is the same object in every request.
  */
 public final class RequestHeaders extends EmptyHeaders<CharSequence, CharSequence, Http2Headers>
         implements Http2Headers {
@@ -46,7 +45,9 @@ public final class RequestHeaders extends EmptyHeaders<CharSequence, CharSequenc
         }
     }
 
-    /** Netty turns this into a stream error of the protocol, after the rest of the headers has been decompressed. */
+    /**
+     * Rejects a repeated header. Netty turns the exception into a stream error after decoding the remaining headers.
+     */
     private static void require(boolean first, CharSequence name) {
         if (!first) {
             throw new IllegalArgumentException("repeated header " + name);
@@ -65,7 +66,7 @@ public final class RequestHeaders extends EmptyHeaders<CharSequence, CharSequenc
         return path;
     }
 
-    /** The first value of a header, or null. */
+    /** Returns the first value of a header, or null. */
     public @Nullable CharSequence value(CharSequence name) {
         for (int i = 0; i < size; i += 2) {
             CharSequence field = fields[i];
@@ -76,7 +77,7 @@ public final class RequestHeaders extends EmptyHeaders<CharSequence, CharSequenc
         return null;
     }
 
-    /** All headers in order. */
+    /** Visits all headers in order. */
     public void each(BiConsumer<CharSequence, CharSequence> visitor) {
         for (int i = 0; i < size; i += 2) {
             visitor.accept(fields[i], fields[i + 1]);

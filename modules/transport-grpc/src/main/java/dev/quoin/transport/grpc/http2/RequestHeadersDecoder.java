@@ -4,9 +4,9 @@ import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 
-/** Netty's decompressor, into {@link RequestHeaders}. */
+/** Netty's HPACK decoder, adapted to produce {@link RequestHeaders}. */
 final class RequestHeadersDecoder extends DefaultHttp2HeadersDecoder {
-    /** Headers somewhat above the limit cost the stream; so many times above it, the connection. */
+    /** Headers above the limit reset the stream. Headers above this multiple of the limit close the connection. */
     private static final long FAR_TOO_LARGE = 4;
 
     RequestHeadersDecoder(int maxHeaderListSize) {

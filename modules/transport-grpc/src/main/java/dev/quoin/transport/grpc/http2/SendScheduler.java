@@ -6,9 +6,8 @@ import io.netty.handler.codec.http2.Http2Exception;
 import java.util.ArrayDeque;
 
 /**
- * Who may send next: the connection's send window, and the streams that have something to send, which take turns of one
- * frame each. Nothing is given to a channel that is full, so what a slow client does not read waits in its streams,
- * where it is counted.
+ * Schedules output under the connection's send window. Streams with queued output send one frame each, round-robin.
+ * Nothing is written to a full channel, so output for a slow client stays in its streams, where it is counted.
  */
 final class SendScheduler {
     private static final int DEFAULT_WINDOW = 65535;
@@ -27,7 +26,7 @@ final class SendScheduler {
         return initialStreamWindow;
     }
 
-    /** What the peer wants new streams to begin with; returns the difference for those that exist. */
+    /** Sets the client's initial stream window, and returns the change to apply to existing streams. */
     int initialStreamWindow(int window) {
         int delta = window - initialStreamWindow;
         initialStreamWindow = window;
@@ -41,12 +40,12 @@ final class SendScheduler {
         connectionWindow += increment;
     }
 
-    /** Whether a frame of this size may go past the queue. */
+    /** Returns true if a frame of this size may bypass the queue. */
     boolean allows(int bytes) {
         return bytes <= connectionWindow && bytes <= FrameOutput.MAX_FRAME && channel.isWritable();
     }
 
-    /** How much of this may be sent now by one turn of a stream. */
+    /** Returns how many of the requested bytes a stream may send in its next frame. */
     int grant(int wanted) {
         return Math.min(Math.min(wanted, connectionWindow), FrameOutput.MAX_FRAME);
     }
@@ -55,7 +54,7 @@ final class SendScheduler {
         connectionWindow -= bytes;
     }
 
-    /** Bytes of all streams that wait. */
+    /** Returns the queued bytes of all streams. */
     long queuedBytes() {
         return queuedBytes;
     }
@@ -64,7 +63,7 @@ final class SendScheduler {
         queuedBytes += bytes;
     }
 
-    /** Puts a stream that has something to send and a window for it in line. */
+    /** Queues a stream that has both output and send window. */
     void enqueue(Http2Stream stream) {
         waiting.add(stream);
     }
@@ -73,7 +72,7 @@ final class SendScheduler {
         return waiting.isEmpty();
     }
 
-    /** Writes what windows and channel allow. */
+    /** Writes as much as the windows and the channel allow. */
     void pump() {
         while (connectionWindow > 0 && channel.isWritable()) {
             Http2Stream stream = waiting.poll();

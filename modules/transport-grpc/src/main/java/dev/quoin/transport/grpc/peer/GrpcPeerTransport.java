@@ -47,15 +47,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** The links of a member on two event loops: one for what is urgent and for questions, one for bulk and snapshots. */
+/**
+ * The peer transport of a member. It uses two event loops: one for urgent messages and peer RPCs, and one for bulk
+ * messages and snapshots.
+ */
 public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     private static final int LOOPS = 2;
     private static final int BACKLOG = 1024;
-    /** Clients are served in this rest. A longer one would keep members out while strangers open connections. */
+    /** The accept pause, during which clients are served. A longer one would lock members out in a connection flood. */
     private static final Duration REST_WHEN_FULL = Duration.ofNanos(250_000);
 
     private static final int MAX_SNAPSHOTS = 4;
-    /** Members that dial and are not known are dialled too, as long as all peers together are no more than this. */
+    /** Unknown members that connect are dialed back while the total number of peers is below this limit. */
     private static final int MAX_PEERS_WITH_STRANGERS = 64;
 
     private final PeerTransportContext context;
@@ -74,7 +77,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     private final Map<Long, EtcdPeer> etcds = new ConcurrentHashMap<>();
     private final EtcdClient etcdClient;
     private final SnapshotIntake intake = new SnapshotIntake();
-    /** As long as there was none, nobody asks for the language of a member. */
+    /** True once any peer has been found to run etcd. Until then, the per-member protocol lookup is skipped. */
     private volatile boolean anyEtcd;
 
     private final List<ConnectionProtocol> guests = new ArrayList<>();
@@ -83,7 +86,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     private @Nullable Listener listener;
     private volatile boolean closed;
 
-    /** Not started. */
+    /** Creates a transport that is not started yet. */
     public GrpcPeerTransport(PeerTransportContext context, PeerSettings settings) {
         this.context = context;
         this.settings = settings;
@@ -207,8 +210,8 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     }
 
     /**
-     * Called by event loops, for which {@link #close} and {@link #start} may be waiting under the lock: so it takes
-     * none, but looks again afterwards.
+     * Dials back an unknown member. Runs on an event loop, for which {@link #close} and {@link #start} may be waiting
+     * while they hold the lock. To avoid deadlock it takes no lock, and rechecks the state afterwards.
      */
     private void onUnknownMember(long memberId, List<URI> urls) {
         if (urls.isEmpty() || peers.containsKey(memberId) || peers.size() >= MAX_PEERS_WITH_STRANGERS) {

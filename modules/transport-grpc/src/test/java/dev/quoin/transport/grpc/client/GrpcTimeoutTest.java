@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The forms of a timeout. */
+/** Tests parsing of the {@code grpc-timeout} header. */
 final class GrpcTimeoutTest {
     @ParameterizedTest
     @CsvSource({

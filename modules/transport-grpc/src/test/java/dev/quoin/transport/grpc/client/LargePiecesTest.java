@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Memory for large answers: used again, and given back when it is not. */
+/** Tests that memory for large responses is reused, and freed if it stays unused. */
 final class LargePiecesTest {
     private static final int LARGE = 200 << 10;
 
@@ -26,7 +26,7 @@ final class LargePiecesTest {
     }
 
     @Test
-    void comesBackWithItsLastPart() {
+    void returnsChunkAfterItsLastPartIsReleased() {
         ByteBuf whole = pieces.lend(allocator, LARGE);
         long address = whole.memoryAddress();
         ByteBuf part = whole.setIndex(0, LARGE).readRetainedSlice(1000);
@@ -38,7 +38,7 @@ final class LargePiecesTest {
     }
 
     @Test
-    void theUnusedIsGivenBackByHalves() {
+    void trimFreesHalfOfUnusedChunks() {
         lendAndRelease(8);
         pieces.trim();
         assertThat(pieces.kept()).as("a first look").isEqualTo(8);
@@ -54,7 +54,7 @@ final class LargePiecesTest {
     }
 
     @Test
-    void nothingIsKeptAfterTheEnd() {
+    void keepsNoChunksAfterClose() {
         ByteBuf late = pieces.lend(allocator, LARGE);
         lendAndRelease(3);
         pieces.close();
@@ -64,7 +64,7 @@ final class LargePiecesTest {
     }
 
     @Test
-    void otherSizesAreTheAllocators() {
+    void usesAllocatorForOtherSizes() {
         for (int bytes : new int[] {5000, LargePieces.SIZE + 1}) {
             ByteBuf memory = pieces.lend(allocator, bytes);
             assertThat(memory.capacity()).isEqualTo(bytes);
@@ -75,7 +75,7 @@ final class LargePiecesTest {
     }
 
     @Test
-    void theBoundIsTold() {
+    void reportsMemoryLimit() {
         LargePieces few = new LargePieces(4L * LargePieces.SIZE, Tuning.of((name, usual) -> usual));
         List<ByteBuf> lent = new ArrayList<>();
         for (int i = 0; i < 4; i++) {

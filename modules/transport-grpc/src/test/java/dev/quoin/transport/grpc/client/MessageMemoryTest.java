@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Memory for messages: found again when sent, in whatever order, and taken back when not. */
+/** Tests that message buffers are recognized when sent, in any order, and reclaimed if they are never sent. */
 final class MessageMemoryTest {
     private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
     private final LargePieces pieces = new LargePieces(64 << 20, Tuning.of((name, usual) -> usual));
     private final MessageMemory memory = new MessageMemory();
 
     @Test
-    void isFoundAgainInAnyOrder() {
+    void recognizesBuffersInAnyOrder() {
         List<ByteBuffer> lent = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
             ByteBuffer buffer = memory.allocate(pieces, allocator, 5000 + i);
@@ -36,7 +36,7 @@ final class MessageMemoryTest {
     }
 
     @Test
-    void keepsToThePartThatWasFilled() {
+    void takesOnlyTheFilledRange() {
         ByteBuffer buffer = memory.allocate(pieces, allocator, 10_000);
         buffer.putInt(1).putInt(2).putInt(3).flip().position(4);
         ByteBuf own = memory.take(buffer);
@@ -46,14 +46,14 @@ final class MessageMemoryTest {
     }
 
     @Test
-    void othersMemoryIsNotTaken() {
+    void ignoresForeignBuffers() {
         memory.allocate(pieces, allocator, 10_000);
         assertThat(memory.take(ByteBuffer.allocate(10_000))).isNull();
         assertThat(memory.take(memory.allocate(pieces, allocator, 10))).isNull();
     }
 
     @Test
-    void theCollectorTakesBackWhatWasNeverSent() {
+    void cleanerReclaimsUnsentBuffers() {
         lendAndForget();
         while (allocator.metric().usedDirectMemory() > 0) {
             System.gc();

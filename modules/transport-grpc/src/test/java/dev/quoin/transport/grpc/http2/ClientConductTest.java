@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Which clients are disconnected for what they do, in virtual time. */
+/** Tests the ping and reset limits in virtual time. */
 final class ClientConductTest {
     private final PingPolicy pings = new PingPolicy(Duration.ofSeconds(5));
     private final FrameRate resets = new FrameRate(10_000);
-    /** The clock may be anywhere, and pass through the end of its range. */
+    /** Starts near the end of the clock's range, to test overflow. */
     private long now = Long.MAX_VALUE - 1000;
 
     private boolean pingAfter(long seconds, boolean hasStreams) {
@@ -19,14 +19,14 @@ final class ClientConductTest {
     }
 
     @Test
-    void pingsAtTheAllowedPaceAreFineForEver() {
+    void acceptsPingsAtAllowedRate() {
         for (int i = 0; i < 1000; i++) {
             assertThat(pingAfter(5, true)).isFalse();
         }
     }
 
     @Test
-    void theThirdPingTooSoonIsTooMany() {
+    void rejectsThirdEarlyPing() {
         assertThat(pingAfter(0, true)).isFalse();
         assertThat(pingAfter(4, true)).isFalse();
         assertThat(pingAfter(4, true)).isFalse();
@@ -43,7 +43,7 @@ final class ClientConductTest {
     }
 
     @Test
-    void whatTheServerSendsForgivesPings() {
+    void serverOutputClearsPingStrikes() {
         for (int i = 0; i < 100; i++) {
             assertThat(pingAfter(0, true)).isFalse();
             assertThat(pingAfter(0, true)).isFalse();
@@ -53,7 +53,7 @@ final class ClientConductTest {
     }
 
     @Test
-    void tenThousandResetsASecondAreEnough() {
+    void limitsResetsTo10000PerSecond() {
         for (int i = 0; i < 10_000; i++) {
             assertThat(resets.exceeded(now)).isFalse();
         }

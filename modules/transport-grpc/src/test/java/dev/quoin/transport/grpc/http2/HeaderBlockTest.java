@@ -8,7 +8,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Blocks are what Netty's decompressor understands. */
+/** Tests that Netty's HPACK decoder can read the blocks. */
 final class HeaderBlockTest {
     @ParameterizedTest
     @ValueSource(ints = {200, 204, 206, 304, 400, 404, 405, 415, 500})

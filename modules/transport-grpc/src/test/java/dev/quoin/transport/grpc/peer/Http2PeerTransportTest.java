@@ -3,7 +3,7 @@ package dev.quoin.transport.grpc.peer;
 import dev.quoin.api.peer.PeerTransportProvider;
 import dev.quoin.testkit.peer.PeerTransportConformance;
 
-/** Members that stay with HTTP/2, as those of older versions do. */
+/** Runs the conformance tests with members that keep HTTP/2 framing, as older versions do. */
 class Http2PeerTransportTest extends PeerTransportConformance {
     @Override
     protected PeerTransportProvider provider() {

@@ -3,7 +3,7 @@ package dev.quoin.transport.grpc.peer;
 import dev.quoin.api.peer.PeerTransportProvider;
 import dev.quoin.testkit.peer.PeerTransportConformance;
 
-/** Members of which some stay with HTTP/2: each of two asks the other, and neither leaves it. */
+/** Runs the conformance tests with mixed framing: if either member of a pair requires HTTP/2, both keep it. */
 class MixedPeerTransportTest extends PeerTransportConformance {
     @Override
     protected PeerTransportProvider provider() {

@@ -14,7 +14,7 @@ import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream that another member has opened: greets, checks, and hands on to what its path names. Lives on the
+ * A stream that another member has opened. Validates the handshake and dispatches the stream by its path. Owned by the
  * connection's event loop.
  */
 final class AcceptedStream extends StreamEnd {
@@ -22,20 +22,20 @@ final class AcceptedStream extends StreamEnd {
     private final Greeting greeting;
     private @Nullable Purpose purpose;
 
-    /** What a stream is for. */
+    /** The handler for one kind of stream. */
     interface Purpose {
         void message(byte[] message);
 
-        /** What had arrived was handed over, which need not have been a whole message. */
+        /** Called after the available input has been delivered, which may not have completed a message. */
         default void pause() {}
 
-        /** The other side has said all. */
+        /** Called when the peer has finished sending. */
         void finished();
 
         void broken();
     }
 
-    /** Is told whether the connection's other end greets as members do. */
+    /** A callback for whether the remote end completed the peer handshake. */
     interface Greeting {
         void accepted();
 
@@ -82,7 +82,7 @@ final class AcceptedStream extends StreamEnd {
         Purpose accepted = purpose;
         if (accepted != null && path.equals(Grpc.MESSAGES) && reception.leavesHttp2(hello)) {
             stream.writeAndFlush(new DefaultHttp2HeadersFrame(Grpc.setPlain(Grpc.accepted())));
-            // This stream ends with HTTP/2, and its purpose does not.
+            // The HTTP/2 stream ends here, but its handler continues on the plain connection.
             end();
             new PlainInlet(accepted, reception).takeOver(stream.parent());
         } else {
@@ -95,7 +95,7 @@ final class AcceptedStream extends StreamEnd {
         finish(stream, ending, begun);
     }
 
-    /** Ends a stream; any thread. */
+    /** Ends a stream. May be called on any thread. */
     static void finish(Channel stream, Ending ending, boolean begun) {
         stream.writeAndFlush(new DefaultHttp2HeadersFrame(Grpc.ending(ending, begun), true))
                 .addListener(written -> stream.close());
@@ -105,7 +105,7 @@ final class AcceptedStream extends StreamEnd {
         return String.valueOf(stream.parent().remoteAddress());
     }
 
-    /** Who it is, without the port, which is another one each time. */
+    /** Returns the remote host without the port, which differs for each connection. */
     static String host(SocketAddress remote) {
         return remote instanceof InetSocketAddress inet ? inet.getAddress().getHostAddress() : String.valueOf(remote);
     }

@@ -6,7 +6,7 @@ import dev.quoin.transport.grpc.peer.stream.SnapshotIntake;
 import io.netty.channel.Channel;
 import java.io.IOException;
 
-/** Streams that bring a snapshot. */
+/** Handles inbound snapshot streams. */
 final class IncomingSnapshots {
     private final PeerHandler handler;
     private final SnapshotIntake intake;
@@ -16,7 +16,11 @@ final class IncomingSnapshots {
         this.intake = intake;
     }
 
-    /** @throws IOException when too many come in already */
+    /**
+     * Starts receiving a snapshot.
+     *
+     * @throws IOException if too many snapshots are being received
+     */
     AcceptedStream.Purpose begin(long from, Channel stream) throws IOException {
         SnapshotIntake.Transfer transfer = intake.begin(
                 stream,

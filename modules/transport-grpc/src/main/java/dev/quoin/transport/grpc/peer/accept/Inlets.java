@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The streams on which members send to this one. A member that dials anew takes the place of its former stream on that
- * lane, so that messages never come from two at a time.
+ * The inbound message streams. A new stream from a member replaces its previous stream on that lane, so that messages
+ * never arrive from two streams at once.
  */
 final class Inlets {
     private final PeerHandler handler;
@@ -32,7 +32,7 @@ final class Inlets {
         return inlet;
     }
 
-    /** Ends the streams of a member. */
+    /** Closes the streams from a member. */
     void close(long from) {
         for (Lane lane : Lane.values()) {
             Inlet inlet = current.remove(new Key(from, lane));
@@ -42,7 +42,7 @@ final class Inlets {
         }
     }
 
-    /** One of them. */
+    /** One inbound message stream. */
     final class Inlet {
         private final Key key;
         private final Channel stream;

@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides who may talk to this member, and logs a refusal once until its reason changes or the caller is let in. Safe
- * for use by any thread.
+ * Decides which peers may talk to this member. Logs a refusal once, until its reason changes or the caller is admitted.
+ * Thread-safe.
  */
 public final class PeerGate {
     private static final Logger LOG = LoggerFactory.getLogger(PeerGate.class);
-    /** Strangers beyond so many are refused without a line of their own. */
+    /** The limit on tracked callers. Further ones are refused without a log message. */
     private static final int MAX_REMEMBERED = 1024;
 
     private final MemberIdentity identity;
@@ -38,13 +38,15 @@ public final class PeerGate {
         removed.remove(member);
     }
 
-    /** Why a stream of messages or a snapshot is refused, or null. */
+    /** Returns the reason for refusing a message or snapshot stream, or null to accept it. */
     Grpc.@Nullable Ending check(Hello hello, String address) {
         Grpc.Ending why = refusal(hello);
         return tell(hello, address, why);
     }
 
-    /** Why a question is refused, or null. Those who do not know the cluster yet may ask. */
+    /**
+     * Returns the reason for refusing a peer RPC, or null. Callers that do not know the cluster ID yet are accepted.
+     */
     Grpc.@Nullable Ending checkCall(Hello hello, String address) {
         boolean foreign = hello.clusterId() != 0 && hello.clusterId() != identity.clusterId();
         Grpc.Ending why = hello.version() > Hello.VERSION ? version(hello) : foreign ? cluster(hello) : null;
@@ -102,7 +104,7 @@ public final class PeerGate {
         return why;
     }
 
-    /** Somebody who does not even greet like a member. */
+    /** Logs a connection that does not send a peer handshake. */
     void notAPeer(String host, String why) {
         if (refused.size() < MAX_REMEMBERED && !why.equals(refused.put(host, why))) {
             LOG.atWarn()

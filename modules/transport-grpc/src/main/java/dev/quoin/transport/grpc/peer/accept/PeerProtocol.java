@@ -16,12 +16,12 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.http2.Http2Exception;
 import java.util.List;
 
-/** The connections that other members open. Logs, through the gate, those that are no member's. */
+/** The protocol for inbound peer connections. Logs connections from non-members through the gate. */
 public final class PeerProtocol implements ConnectionProtocol, Refusals {
     private final PeerSettings settings;
     private final Reception reception;
 
-    /** Hands the streams of its connections to the reception. */
+    /** Creates a protocol that hands its streams to {@code reception}. */
     public PeerProtocol(PeerSettings settings, Reception reception) {
         this.settings = settings;
         this.reception = reception;
@@ -81,8 +81,8 @@ public final class PeerProtocol implements ConnectionProtocol, Refusals {
     }
 
     /**
-     * A connection that breaks is nothing special; one that does not speak as members do is. Its bytes are left out,
-     * they differ each time.
+     * Logs protocol errors, but not broken connections, which are routine. The received bytes are omitted because they
+     * differ each time.
      */
     @Override
     public void failed(Channel channel, Throwable failure) {

@@ -6,7 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
 
-/** Takes the messages of a connection that has left HTTP/2, and answers its pings. */
+/** Receives the messages of a connection that has switched from HTTP/2 to plain framing, and acknowledges its pings. */
 final class PlainInlet extends PlainEnd {
     private final AcceptedStream.Purpose purpose;
     private final Marker marker = new Marker();
@@ -20,12 +20,12 @@ final class PlainInlet extends PlainEnd {
 
     @Override
     protected void begun(ChannelHandlerContext context) {
-        // The other member begins.
+        // The dialing member sends first.
     }
 
     @Override
     protected void tick(ChannelHandlerContext context) {
-        // The other member asks, and what it asks is a sign of life as well.
+        // The dialing member sends the pings, which also prove that it is alive.
     }
 
     @Override
@@ -60,7 +60,7 @@ final class PlainInlet extends PlainEnd {
         context.fireChannelWritabilityChanged();
     }
 
-    /** Once for all pings of one read, and not while the other member takes nothing. */
+    /** Sends one acknowledgment for all pings of a read, and none while the channel is unwritable. */
     private void answer(ChannelHandlerContext context) {
         if (asked && context.channel().isWritable()) {
             asked = false;

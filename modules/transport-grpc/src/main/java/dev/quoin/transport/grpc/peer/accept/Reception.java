@@ -16,7 +16,7 @@ import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the streams that others open with the handler. */
+/** Connects inbound peer streams to the handler. */
 public final class Reception {
     private final PeerHandler handler;
     private final PeerGate gate;
@@ -26,7 +26,7 @@ public final class Reception {
     private final PeerSettings settings;
     private final int maxMessageBytes;
 
-    /** Is told of every member that opens a stream of messages. */
+    /** Notified of every member that opens a message stream. */
     public interface Strangers {
         void onUnknownMember(long member, List<URI> urls);
     }
@@ -64,7 +64,7 @@ public final class Reception {
         inlets.close(member);
     }
 
-    /** What a path stands for; null for none. */
+    /** Returns the handler for a path, or null if the path is unknown. */
     AcceptedStream.@Nullable Purpose purpose(String path, Hello hello, Channel stream) throws IOException {
         if (path.equals(Grpc.MESSAGES)) {
             return messages(hello, stream);
@@ -75,7 +75,7 @@ public final class Reception {
         return path.startsWith(Grpc.CALL) ? new PeerRpc(path.substring(Grpc.CALL.length()), stream) : null;
     }
 
-    /** Whether a stream takes its whole connection over once it is let in. */
+    /** Returns true if the stream switches its whole connection to plain framing once it is admitted. */
     boolean leavesHttp2(Hello hello) {
         return hello.plain() && hello.lane() != null && settings.plain();
     }
@@ -106,7 +106,7 @@ public final class Reception {
         };
     }
 
-    /** One message in, one out. */
+    /** An inbound peer RPC: one request and one response. */
     private final class PeerRpc implements AcceptedStream.Purpose {
         private final String method;
         private final Channel stream;
@@ -152,7 +152,7 @@ public final class Reception {
 
         @Override
         public void broken() {
-            // Whoever asked does not want to know any more.
+            // The caller no longer needs the response.
         }
     }
 }

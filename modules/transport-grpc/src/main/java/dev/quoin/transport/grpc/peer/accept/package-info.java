@@ -1,4 +1,4 @@
-/** The connections that other members open to this one: who may talk, and where what they say goes. */
+/** Inbound peer connections: admission, and dispatch of their streams. */
 @NullMarked
 package dev.quoin.transport.grpc.peer.accept;
 

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The end of a stream on the side that opened it. Lives on the connection's event loop. */
+/** The client end of a peer stream. Owned by the connection's event loop. */
 abstract class ClientStream extends StreamEnd {
     private static final WriteBufferWaterMark OUTPUT = new WriteBufferWaterMark(512 << 10, 1 << 20);
 
@@ -33,13 +33,13 @@ abstract class ClientStream extends StreamEnd {
         this.url = url;
     }
 
-    /** The other side has accepted the stream, with these headers. */
+    /** Called when the peer accepts the stream, with its response headers. */
     abstract void accepted(Channel stream, Http2Headers answer);
 
-    /** The other side has ended the stream, or refused it. */
+    /** Called when the peer ends or refuses the stream. */
     abstract void ended(Grpc.Ending ending);
 
-    /** Opens it with these headers, on the loop. */
+    /** Opens the stream with these headers. Event loop only. */
     final void open(Channel connection, String path, Hello hello, Duration acceptWithin) {
         limit = connection
                 .eventLoop()
@@ -113,6 +113,6 @@ abstract class ClientStream extends StreamEnd {
         }
     }
 
-    /** The stream broke before the other side ended it; told at most once, and not after {@link #ended}. */
+    /** Called if the stream breaks before the peer ends it: at most once, and never after {@link #ended}. */
     abstract void broke(String why);
 }

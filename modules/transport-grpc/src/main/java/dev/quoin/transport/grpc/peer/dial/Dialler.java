@@ -40,8 +40,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Opens connections to peer URLs. Names are looked up on threads of their own, because Java's lookup blocks. Safe for
- * use by any thread.
+ * Opens connections to peer URLs. Host names are resolved on separate threads, because Java's lookup blocks.
+ * Thread-safe.
  */
 public final class Dialler implements AutoCloseable {
     private static final List<String> HTTP2 = List.of("h2");
@@ -54,7 +54,7 @@ public final class Dialler implements AutoCloseable {
     private final TlsContexts tls;
     private final PeerSettings settings;
     private final ThreadPoolExecutor resolvers;
-    /** Those that are open. An event loop that ends can miss one, so they are closed before. */
+    /** The open channels. They are closed explicitly first, because a stopping event loop can miss one. */
     private final Set<Channel> dialled = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
@@ -74,16 +74,16 @@ public final class Dialler implements AutoCloseable {
         resolvers.allowCoreThreadTimeOut(true);
     }
 
-    /** Connects for HTTP/2; the promise is kept on the loop. */
+    /** Opens an HTTP/2 connection. The promise completes on the event loop. */
     Promise<Channel> dial(URI url, EventLoop loop) {
         return dial(url, loop, HTTP2, channel -> Http2Setup.client(channel, settings.idleTimeout()));
     }
 
     /**
-     * Connects; the promise is kept on the loop.
+     * Opens a connection. The promise completes on the event loop.
      *
-     * @param protocols by their ALPN names, where the URL wants TLS
-     * @param handlers adds them to the pipeline, behind TLS
+     * @param protocols the ALPN names to offer if the URL requires TLS
+     * @param handlers adds the handlers to the pipeline, after TLS
      */
     public Promise<Channel> dial(URI url, EventLoop loop, List<String> protocols, Consumer<Channel> handlers) {
         Promise<Channel> done = loop.newPromise();
@@ -115,11 +115,11 @@ public final class Dialler implements AutoCloseable {
         try {
             loop.execute(next);
         } catch (RejectedExecutionException e) {
-            // The transport was closed meanwhile, and nobody waits for this connection.
+            // The transport has closed in the meantime, so this connection is no longer needed.
         }
     }
 
-    /** Tries the addresses of a name one after the other; together they have the time that one would have. */
+    /** Tries the addresses of a host in order. They share one dial timeout. */
     private void connectToOne(Setup setup, InetAddress[] addresses, int next, EventLoop loop, Promise<Channel> done) {
         if (isClosed(done)) {
             return;
@@ -137,7 +137,9 @@ public final class Dialler implements AutoCloseable {
                 });
     }
 
-    /** A loop that is ending still runs tasks, and nobody would close the channels that they open. */
+    /**
+     * Fails the promise after a close. A stopping event loop still runs tasks, and channels that they open would leak.
+     */
     private boolean isClosed(Promise<Channel> done) {
         if (closed) {
             done.tryFailure(new IOException("the transport is closed"));
@@ -162,8 +164,8 @@ public final class Dialler implements AutoCloseable {
     }
 
     /**
-     * Nobody listens, and the system has happened to dial from this very port: the connection would answer itself, and
-     * keep the port from the member that wants to listen there.
+     * Detects a TCP self-connection, which occurs if the target port has no listener and the kernel picks it as the
+     * source port. Such a connection would receive its own output and keep the member from binding the port.
      */
     private static boolean isItself(Channel channel) {
         return channel.localAddress() instanceof InetSocketAddress own && own.equals(channel.remoteAddress());
@@ -194,7 +196,7 @@ public final class Dialler implements AutoCloseable {
         return loops.isEpoll() ? new DomainSocketAddress(path) : UnixDomainSocketAddress.of(Path.of(path));
     }
 
-    /** What stands in the {@code :authority} header. */
+    /** Returns the value of the {@code :authority} header. */
     public static String authority(URI url) {
         return String.valueOf(url.getRawAuthority());
     }

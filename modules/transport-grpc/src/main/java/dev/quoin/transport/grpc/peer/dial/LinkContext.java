@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What every link of a transport has in common.
+ * The state that all links of a transport share.
  *
- * @param ownUrls where this member is reached
- * @param random for the pauses between attempts; guarded by itself
- * @param handler what comes in goes there
+ * @param ownUrls the peer URLs of this member
+ * @param random the source of retry jitter; guarded by itself
+ * @param handler receives inbound messages
  */
 public record LinkContext(
         PeerSettings settings,
@@ -26,7 +26,7 @@ public record LinkContext(
         int maxMessageBytes,
         PeerHandler handler,
         PeerFigures figures) {
-    /** A number between a half and one. */
+    /** Returns a random factor between 0.5 and 1. */
     public double jitter() {
         synchronized (random) {
             return (1 + random.nextDouble()) / 2;

@@ -8,7 +8,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import java.net.URI;
 import java.time.Duration;
 
-/** The stream of a link, up to its end or to that of HTTP/2 on its connection. */
+/** The HTTP/2 stream of a link, until it ends or its connection switches to plain framing. */
 final class LinkStream extends ClientStream {
     private final PeerLink link;
 
@@ -24,7 +24,7 @@ final class LinkStream extends ClientStream {
     @Override
     void accepted(Channel stream, Http2Headers answer) {
         if (Grpc.isPlain(answer)) {
-            // This stream ends with HTTP/2, and its end is no failure.
+            // The switch to plain framing ends this stream, which is not a failure.
             end();
             link.leaveHttp2(url(), stream.parent());
         } else {
@@ -34,7 +34,7 @@ final class LinkStream extends ClientStream {
 
     @Override
     protected void message(ChannelHandlerContext context, byte[] message) {
-        // Nothing is said on the way back.
+        // The peer sends no messages in this direction.
     }
 
     @Override

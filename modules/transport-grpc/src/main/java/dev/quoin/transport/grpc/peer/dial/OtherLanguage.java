@@ -1,13 +1,18 @@
 package dev.quoin.transport.grpc.peer.dial;
 
-/** The other language in which a member may be reached. As long as it speaks that one, this one's links rest. */
+/**
+ * The alternative peer protocol (etcd's) by which a member may be reached. The native links are idle while the member
+ * uses it.
+ */
 public interface OtherLanguage {
-    /** Whether the member speaks it, as far as is known; any thread. */
+    /** Returns true if the member is known to use this protocol. May be called on any thread. */
     boolean isSpoken();
 
-    /** Somebody listens at the member's URLs who does not greet as members do; any thread. */
+    /** Reports that the server at the member's URLs failed the native handshake. May be called on any thread. */
     void suspected();
 
-    /** For how long the member has been reached in it without a break, in nanoseconds; -1 when it is not. */
+    /**
+     * Returns how long the member has been continuously reachable by this protocol, in nanoseconds, or -1 if it is not.
+     */
     long activeNanos();
 }

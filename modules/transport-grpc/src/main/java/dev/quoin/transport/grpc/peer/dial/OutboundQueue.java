@@ -9,11 +9,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Messages that wait to be sent, bounded in number and bytes. Any thread offers; one takes. */
+/** A queue of outbound messages, bounded in count and bytes. Multiple producers, one consumer. */
 final class OutboundQueue {
-    /** So much is enough for one write; a message may be larger. */
+    /** The target size of one write. A single message may be larger. */
     private static final int BATCH_BYTES = 64 << 10;
-    /** Most batches are smaller, and have left before the next one comes. */
+    /** The size of the reused buffer. Most batches are smaller, and are sent before the next one is built. */
     private static final int KEPT_BYTES = 4 << 10;
 
     private final MpscArrayQueue<Outbound> messages;
@@ -29,7 +29,7 @@ final class OutboundQueue {
         this.maxBytes = maxBytes;
     }
 
-    /** Returns false when it is full. */
+    /** Queues a message. Returns false if the queue is full. */
     boolean offer(List<byte[]> parts) {
         int size = 0;
         for (int i = 0; i < parts.size(); i++) {
@@ -43,9 +43,8 @@ final class OutboundQueue {
     }
 
     /**
-     * The next messages as they go onto the wire: copied once, into memory that the system can send from. Arrays
-     * wrapped instead would be copied too, and large ones have been seen to fail on the way through HTTP/2's queues and
-     * epoll.
+     * Returns the next batch in wire format, copied once into direct memory. Wrapped arrays would be copied too, and
+     * large ones have been seen to fail between the HTTP/2 queues and epoll.
      */
     @Nullable
     ByteBuf poll(ByteBufAllocator memory) {
@@ -102,7 +101,7 @@ final class OutboundQueue {
         return messages.isEmpty();
     }
 
-    /** By the one who takes. */
+    /** Discards all messages. Consumer thread only. */
     void clear() {
         forget();
         for (Outbound next = messages.poll(); next != null; next = messages.poll()) {

@@ -16,13 +16,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One lane to one member: dials, greets, sends, and dials again. {@link #send} may be called by any thread; the rest
- * lives on one event loop.
+ * The outbound link for one lane to one member: dials, performs the handshake, sends and reconnects. {@link #send} may
+ * be called on any thread; everything else runs on one event loop.
  */
 final class PeerLink {
     private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(1);
-    /** So often a link looks whether its language is spoken again. */
+    /** The interval at which an idle link checks whether the member uses the native protocol again. */
     private static final long REST = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final LinkContext shared;
@@ -56,7 +56,7 @@ final class PeerLink {
         loop.execute(this::dial);
     }
 
-    /** Other URLs from now on; the connection to an old one ends. */
+    /** Replaces the URLs and closes the current connection. */
     void urls(List<URI> newUrls) {
         loop.execute(() -> {
             urls = newUrls;
@@ -69,7 +69,7 @@ final class PeerLink {
         });
     }
 
-    /** Returns false when the message was dropped. */
+    /** Queues a message. Returns false if it was dropped. */
     boolean send(List<byte[]> message) {
         if (stream == null || closed) {
             return false;
@@ -150,7 +150,7 @@ final class PeerLink {
         handler.open(channel, hello, shared.settings().dialTimeout());
     }
 
-    /** The other side has greeted back, and both leave HTTP/2. */
+    /** Switches to plain framing after the peer has agreed to it in the handshake. */
     void leaveHttp2(URI url, Channel left) {
         new PlainLane(
                         this,
@@ -161,14 +161,14 @@ final class PeerLink {
     }
 
     /**
-     * The other side did not follow. A proxy that understands HTTP/2 alone may stand between, so the next attempt stays
-     * with it.
+     * Keeps HTTP/2 for the next attempt, because the peer did not complete the switch. An HTTP/2-only proxy may be in
+     * between.
      */
     void stayWithHttp2() {
         plain = false;
     }
 
-    /** Messages can be sent. */
+    /** Called when the stream is ready for messages. */
     void opened(URI url, Channel opened) {
         if (closed) {
             return;
@@ -179,17 +179,17 @@ final class PeerLink {
         drain();
     }
 
-    /** The other side can take more. */
+    /** Called when the stream becomes writable again. */
     void writable() {
         drain();
     }
 
-    /** This member was removed from the cluster, says the other side. */
+    /** Called when the peer reports that this member was removed from the cluster. */
     void removed() {
         shared.handler().removed();
     }
 
-    /** The stream broke, or never came to be. */
+    /** Called if the stream broke or could not be opened. Schedules a retry. */
     void failed(URI url, String why) {
         boolean wasOpen = stream != null;
         stream = null;
@@ -207,7 +207,7 @@ final class PeerLink {
         if (mayBeOther) {
             peer.other().suspected();
         }
-        // One that speaks the other language has been found out by the next attempt, and has not failed.
+        // Do not report the first failure if the peer may run etcd: that is detected before the next attempt.
         if (!mayBeOther || attempts > 0) {
             peer.failed(lane, url, why);
         }
@@ -219,7 +219,7 @@ final class PeerLink {
         loop.schedule(this::dial, pause(), TimeUnit.NANOSECONDS);
     }
 
-    /** Grows from one attempt to the next; jitter keeps members from dialling in step. */
+    /** Returns the next exponential backoff delay. Jitter keeps members from dialing in lockstep. */
     private long pause() {
         long grown = FIRST_PAUSE << Math.min(attempts++, 10);
         return (long) (Math.min(grown, LONGEST_PAUSE) * shared.jitter());

@@ -21,8 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * RPCs to other members. A connection is kept for those that follow. Lives on one event loop; {@link #call} may be
- * called by any thread.
+ * Sends RPCs to other members, reusing connections. Owned by one event loop; {@link #call} may be called on any thread.
  */
 public final class PeerRpcs {
     private static final int MAX_CONNECTIONS = 64;
@@ -92,7 +91,7 @@ public final class PeerRpcs {
         return dialled;
     }
 
-    /** One of them. */
+    /** One outbound RPC. */
     private final class PeerRpc extends ClientStream {
         private final byte[] request;
         private final Completion<byte[]> done;
@@ -155,7 +154,7 @@ public final class PeerRpcs {
         }
     }
 
-    /** Where a member refuses, it says in one word why. A server that knows no members, as etcd's is, does not. */
+    /** Maps a status to a reason. A Quoin member always sends a reason with a refusal; etcd's gRPC server does not. */
     private static Reason reason(Grpc.Ending ending) {
         if (ending.code() == Grpc.Ending.UNIMPLEMENTED && ending.reason().isEmpty()) {
             return Reason.UNSUPPORTED;

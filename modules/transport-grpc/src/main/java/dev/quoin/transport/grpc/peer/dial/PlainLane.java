@@ -9,7 +9,10 @@ import java.net.URI;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The connection of a link that has left HTTP/2. The link is open once the other side has answered without it, too. */
+/**
+ * The connection of a link after the switch to plain framing. The link opens once the peer has responded in plain
+ * framing too.
+ */
 final class PlainLane extends PlainEnd {
     private final PeerLink link;
     private final URI url;
@@ -19,7 +22,11 @@ final class PlainLane extends PlainEnd {
     private boolean asked;
     private long askedAt;
 
-    /** @param roundTrips takes how long answers to pings take, if anybody wants to know */
+    /**
+     * Creates the handler for a link.
+     *
+     * @param roundTrips records ping round-trip times, or null
+     */
     PlainLane(PeerLink link, URI url, Duration idle, Meters.@Nullable Histogram roundTrips) {
         super(0, idle);
         this.link = link;
@@ -33,7 +40,7 @@ final class PlainLane extends PlainEnd {
         begun.write(Marker.bytes());
     }
 
-    /** One ping at a time: its answer is the only thing that comes on the way back. */
+    /** Sends a ping unless one is outstanding. Its acknowledgment is the only inbound traffic. */
     @Override
     protected void tick(ChannelHandlerContext lane) {
         if (!asked) {
@@ -60,7 +67,7 @@ final class PlainLane extends PlainEnd {
 
     @Override
     public void message(byte[] message) {
-        // Nothing is said on the way back.
+        // The peer sends no messages in this direction.
     }
 
     @Override

@@ -14,10 +14,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Another member as this one reaches it. Logs, and tells the handler, once for each change of state. Safe for use by
- * any thread.
- */
+/** The outbound state for another member. Logs each state change and reports it to the handler once. Thread-safe. */
 public final class RemotePeer {
     private static final Logger LOG = LoggerFactory.getLogger(RemotePeer.class);
 
@@ -33,7 +30,11 @@ public final class RemotePeer {
     private final PeerFigures.Outbound figures;
     private long activeSince;
 
-    /** @param other in which the member may be reached instead */
+    /**
+     * Creates the links to a member.
+     *
+     * @param other the alternative protocol by which the member may be reached
+     */
     public RemotePeer(
             LinkContext shared, long id, List<URI> urls, Function<Lane, EventLoop> loops, OtherLanguage other) {
         this.shared = shared;
@@ -85,7 +86,7 @@ public final class RemotePeer {
         return Objects.requireNonNull(links.get(lane)).send(message);
     }
 
-    /** For how long it has been reached without a break, in nanoseconds; -1 when it is not. */
+    /** Returns how long the member has been continuously reachable, in nanoseconds, or -1 if it is not. */
     public synchronized long activeNanos() {
         return active ? shared.clock().nanoTime() - activeSince : -1;
     }
@@ -109,7 +110,7 @@ public final class RemotePeer {
             open.remove(lane);
             lost = active;
             active = false;
-            // What changes from one attempt to the next, a port say, does not count as news.
+            // Ignore numbers, such as ports, when checking whether the error has changed.
             String news = why.replaceAll("[0-9]+", "#");
             if (lost || !news.equals(told)) {
                 told = news;

@@ -11,7 +11,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Measures how long a ping and its answer take, now and then. Lives on the connection's event loop. */
+/** Measures the ping round-trip time periodically. Owned by the connection's event loop. */
 final class RoundTrips extends ChannelInboundHandlerAdapter {
     private static final long PAUSE_SECONDS = 10;
 
@@ -23,7 +23,7 @@ final class RoundTrips extends ChannelInboundHandlerAdapter {
         this.times = times;
     }
 
-    /** Begins on a connection that was dialled. One that has closed again meanwhile has no handlers any more. */
+    /** Starts measuring an outbound connection. Does nothing if it has already closed and lost its handlers. */
     static void measure(Channel connection, Meters.Histogram times) {
         ChannelHandlerContext streams = connection.pipeline().context(Http2MultiplexHandler.class);
         if (streams != null) {
@@ -37,7 +37,7 @@ final class RoundTrips extends ChannelInboundHandlerAdapter {
     }
 
     private void ping(ChannelHandlerContext context) {
-        // The time tells the answer from those to pings that ask for a sign of life, which carry 0.
+        // The nonzero timestamp distinguishes this ping from keepalive pings, which carry 0.
         sent = System.nanoTime() | 1;
         context.writeAndFlush(new DefaultHttp2PingFrame(sent));
         next = context.executor().schedule(() -> ping(context), PAUSE_SECONDS, TimeUnit.SECONDS);

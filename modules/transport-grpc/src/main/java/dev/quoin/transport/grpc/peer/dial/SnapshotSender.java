@@ -23,14 +23,14 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends one snapshot over a connection of its own, on a thread of its own, no faster than the other side takes it. */
+/** Sends one snapshot on a dedicated connection and thread, with backpressure from the receiver. */
 public final class SnapshotSender implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
     private static final int PART_BYTES = 128 << 10;
     private static final int PARTS_UNDER_WAY = 8;
-    /** A side that takes nothing for so long has given up without a word. */
+    /** A receiver that accepts no data for this long is considered dead. */
     private static final long STALL_SECONDS = 30;
-    /** The other side makes all of it durable before it answers. */
+    /** The response timeout. The receiver makes the whole snapshot durable before it responds. */
     private static final long ANSWER_SECONDS = 600;
 
     private final LinkContext shared;
@@ -59,7 +59,7 @@ public final class SnapshotSender implements Runnable {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // A completion of nothing takes null.
+    @SuppressWarnings("NullAway") // A Completion<Void> takes null.
     public void run() {
         try (ReadableByteChannel open = source) {
             send(open);
@@ -75,7 +75,7 @@ public final class SnapshotSender implements Runnable {
         }
     }
 
-    /** For one that cannot be sent. */
+    /** Closes the source and fails the completion of a snapshot that cannot be sent. */
     public static void refuse(ReadableByteChannel source, Completion<Void> done, Reason reason, String why) {
         try {
             source.close();
@@ -128,7 +128,7 @@ public final class SnapshotSender implements Runnable {
         if (!room.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
             throw new TimeoutException();
         }
-        // Whoever waits for room is woken by the end, too.
+        // The end of the stream also releases a permit.
         if (ended.isDone()) {
             throw new IOException(
                     "the other member ended the snapshot: " + ended.join().message());
@@ -149,7 +149,7 @@ public final class SnapshotSender implements Runnable {
 
         @Override
         protected void message(ChannelHandlerContext context, byte[] unexpected) {
-            // The answer is how the stream ends.
+            // The stream's final status is the only response.
         }
 
         @Override

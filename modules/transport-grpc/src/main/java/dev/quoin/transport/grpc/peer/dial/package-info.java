@@ -1,4 +1,4 @@
-/** The connections that this member opens to others: messages on lanes, snapshots, and questions. */
+/** Outbound peer connections: message lanes, snapshots and peer RPCs. */
 @NullMarked
 package dev.quoin.transport.grpc.peer.dial;
 

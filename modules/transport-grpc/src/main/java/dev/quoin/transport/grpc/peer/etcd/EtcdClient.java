@@ -26,8 +26,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Single requests to etcds. A few connections to each are kept for those that follow. Lives on one event loop;
- * {@link #ask} may be called by any thread.
+ * Sends individual HTTP requests to etcd members, and keeps a few idle connections to each. Owned by one event loop;
+ * {@link #ask} may be called on any thread.
  */
 public final class EtcdClient {
     static final List<String> HTTP = List.of("http/1.1");
@@ -44,7 +44,10 @@ public final class EtcdClient {
     private final Map<Pool, Deque<HttpLink>> idle = new HashMap<>();
     private int underWay;
 
-    /** A Quoin in the place of an etcd serves either consensus or pages on a connection, as its first request asks. */
+    /**
+     * The key of a connection pool. A Quoin member that has replaced an etcd member serves either Raft or other
+     * endpoints on a connection, depending on its first request.
+     */
     private record Pool(URI url, boolean consensus) {
         Pool(URI url, PeerRequest request) {
             this(url, request.path().startsWith("/raft"));
@@ -52,10 +55,10 @@ public final class EtcdClient {
     }
 
     /**
-     * For a member, or for one that is not known yet.
+     * Creates a client for a member, which may not have an ID yet.
      *
-     * @param maxBytes the largest answer
-     * @param limitNanos how long a request may take
+     * @param maxBytes the maximum response size
+     * @param limitNanos the request timeout
      */
     public EtcdClient(
             Dialler dialler,
@@ -72,7 +75,7 @@ public final class EtcdClient {
         this.limitNanos = limitNanos;
     }
 
-    /** Asks; the answer is taken on the event loop. */
+    /** Sends a request. The completion runs on the event loop. */
     public void ask(URI url, PeerRequest request, Completion<PeerResponse> done) {
         loop.execute(() -> begin(url, request, done));
     }

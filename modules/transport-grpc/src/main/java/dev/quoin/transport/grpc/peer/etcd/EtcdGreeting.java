@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The headers by which etcds know each other. An etcd that gets a version which it cannot read ends itself. */
+/** The headers by which etcd members identify each other. etcd exits if it receives a version that it cannot parse. */
 final class EtcdGreeting {
     static final AsciiString FROM = AsciiString.cached("X-Server-From");
     static final AsciiString VERSION = AsciiString.cached("X-Server-Version");
@@ -19,10 +19,10 @@ final class EtcdGreeting {
     static final AsciiString CLUSTER = AsciiString.cached("X-Etcd-Cluster-ID");
     static final AsciiString TO = AsciiString.cached("X-Raft-To");
     static final AsciiString URLS = AsciiString.cached("X-PeerURLs");
-    /** By which Quoins know each other; an etcd skips it. */
+    /** Identifies Quoin members to each other. etcd ignores it. */
     static final AsciiString QUOIN = AsciiString.cached("X-Quoin");
 
-    /** As which etcd a Quoin behaves between members. Streams are the same from 3.5 on. */
+    /** The etcd version that Quoin reports to its peers. The stream protocol is unchanged since 3.5. */
     private static final String OWN_VERSION = "3.7.0";
 
     private static final String OWN_LEAST = "3.0.0";
@@ -33,7 +33,7 @@ final class EtcdGreeting {
 
     private EtcdGreeting() {}
 
-    /** Adds what every request begins with. */
+    /** Adds the headers that every request carries. */
     static void ask(HttpHeaders headers, MemberIdentity identity, List<URI> ownUrls) {
         headers.set(FROM, hex(identity.memberId()));
         headers.set(VERSION, OWN_VERSION);
@@ -45,19 +45,19 @@ final class EtcdGreeting {
         }
     }
 
-    /** Adds what every answer has. */
+    /** Adds the headers that every response carries. */
     static void answer(HttpHeaders headers, MemberIdentity identity) {
         headers.set(VERSION, OWN_VERSION);
         headers.set(CLUSTER, hex(identity.clusterId()));
         headers.set(QUOIN, "1");
     }
 
-    /** An id as etcds write it: without leading zeros. */
+    /** Formats an ID as etcd does, without leading zeros. */
     static String hex(long id) {
         return Long.toHexString(id);
     }
 
-    /** Reads an id; 0 where there is none. */
+    /** Parses an ID. Returns 0 if it is missing or malformed. */
     static long id(@Nullable String hex) {
         try {
             return hex == null ? 0 : Long.parseUnsignedLong(hex, 16);
@@ -66,7 +66,7 @@ final class EtcdGreeting {
         }
     }
 
-    /** Where the other side says that it is reached. What is no URL is left out. */
+    /** Returns the peer URLs that the sender advertises, skipping invalid ones. */
     static List<URI> urls(HttpHeaders headers) {
         String joined = headers.get(URLS);
         return joined == null
@@ -78,8 +78,8 @@ final class EtcdGreeting {
     }
 
     /**
-     * Whether this version of Quoin knows what an etcd writes into the log, and what would end it there. A later etcd
-     * may write what is not known here.
+     * Returns true if Quoin knows which log entries this etcd version writes, and which entries would crash it. A later
+     * version may write unknown entries.
      */
     static boolean isKnown(@Nullable String version) {
         Matcher parts = MINOR.matcher(version == null ? "" : version);

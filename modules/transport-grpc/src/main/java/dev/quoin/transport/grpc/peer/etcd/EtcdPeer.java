@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member as long as it is an etcd. That it is one shows when it dials as etcds do, or when nobody at its URLs greets
- * as a Quoin does and a page of etcd's is there. Whenever a stream ends, that is looked at anew: the member may come
- * back as a Quoin. Safe for use by any thread.
+ * The connection to a member while it runs etcd. A member is recognized as etcd if it dials with etcd's protocol, or if
+ * its URLs fail the Quoin handshake and serve etcd's probing endpoint. This is checked again whenever a stream ends,
+ * because the member may restart as Quoin. Thread-safe.
  */
 public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdPeer.class);
@@ -34,7 +34,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
     private static final int NO_CONTENT = 204;
     private static final int FORBIDDEN = 403;
     private static final int MAX_POSTS = 16;
-    /** How a message of entries begins: its kind is the first field. */
+    /** The type of an append message. The type is the first field of a message. */
     private static final byte APPEND = 3;
 
     private final LinkContext shared;
@@ -58,11 +58,11 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
     private String told = "";
 
     /**
-     * For a member of which nothing is known yet.
+     * Creates the state for a member whose protocol is not known yet.
      *
-     * @param urgent loop for messages
-     * @param bulk loop for entries
-     * @param found runs when it shows to be an etcd, before {@link #isSpoken} says so
+     * @param urgent the event loop for messages
+     * @param bulk the event loop for entries
+     * @param found runs when the member is recognized as etcd, before {@link #isSpoken} returns true
      */
     public EtcdPeer(
             LinkContext shared,
@@ -84,7 +84,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
         this.appendsIn = new Inlet(shared, true, id, bulk, this);
     }
 
-    /** What is sent is counted there. */
+    /** Sets the metrics that count outbound traffic. */
     public void measure(PeerFigures.Outbound known) {
         figures = known;
     }
@@ -108,7 +108,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
         return known.get(Math.floorMod(turn.get(), known.size()));
     }
 
-    /** The member has dialled a stream as etcds do. */
+    /** Called when the member has opened a stream with etcd's protocol. */
     void dialled(boolean forAppends, Channel channel) {
         (forAppends ? appends : messages).open(channel);
         speak();
@@ -138,7 +138,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
         loop.execute(this::probe);
     }
 
-    /** Asks who listens at the member's URL; on the loop. */
+    /** Probes the member's URL to find out whether it runs etcd. Event loop only. */
     private void probe() {
         if (probing || closed) {
             return;
@@ -183,8 +183,8 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
     }
 
     /**
-     * Sends a message: entries on the stream for them, all else on the other, and what has no stream yet by a request
-     * of its own. Returns false when it was dropped.
+     * Sends a message: appends on the append stream, and all others on the message stream. Falls back to a POST request
+     * if no stream is open. Returns false if the message was dropped.
      */
     public boolean send(List<byte[]> message) {
         if (!spoken) {
@@ -301,7 +301,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
         }
     }
 
-    /** Once, until something else is wrong. What changes from one attempt to the next does not count as news. */
+    /** Logs an error once, until it changes. Numbers, which vary between attempts, do not count as a change. */
     private synchronized void tell(String why) {
         String news = why.replaceAll("[0-9]+", "#");
         if (!news.equals(told)) {

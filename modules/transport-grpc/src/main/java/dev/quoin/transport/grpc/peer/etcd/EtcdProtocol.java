@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The connections that etcds open for consensus: HTTP/1.1 with paths below {@code /raft}. Whatever else they ask for
- * comes on connections of its own, which belong to the protocol that serves pages. So this one is asked first.
+ * The protocol for inbound Raft connections from etcd members: HTTP/1.1 with paths under {@code /raft}. Their other
+ * requests use separate connections, which the HTTP protocol serves, so this protocol must come first in detection
+ * order.
  */
 public final class EtcdProtocol implements ConnectionProtocol {
     private static final List<String> BEGINNINGS = List.of("GET /raft", "POST /raft");

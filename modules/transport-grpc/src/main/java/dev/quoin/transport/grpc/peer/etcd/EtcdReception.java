@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which etcds may talk to this member, and connects those with the handler. A refusal has etcd's status and
- * words, because an etcd ends itself by some of them. It is logged once until its reason changes. Safe for use by any
- * thread.
+ * Decides which etcd members may talk to this member, and connects them to the handler. Refusals use etcd's status
+ * codes and texts, because some of them make etcd shut down. A refusal is logged once, until its reason changes.
+ * Thread-safe.
  */
 public final class EtcdReception {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdReception.class);
@@ -33,32 +33,32 @@ public final class EtcdReception {
     private final Members members;
     private final ConcurrentHashMap<Long, String> refused = new ConcurrentHashMap<>();
 
-    /** Who is a member, as far as this one knows. */
+    /** This member's view of the cluster membership. */
     public interface Members {
-        /** The member with an id; one that is not known yet is dialled from now on, if it says where it is. */
+        /** Returns the member with this ID. An unknown member is dialed from now on if it advertises URLs. */
         @Nullable
         EtcdPeer find(long id, List<URI> urls);
 
-        /** Whether it was a member once. */
+        /** Returns true if the member was removed from the cluster. */
         boolean isRemoved(long id);
     }
 
     /**
-     * Why a request is refused.
+     * The reason for refusing a request.
      *
-     * @param status of HTTP
-     * @param text what an etcd would say
+     * @param status the HTTP status
+     * @param text etcd's error text
      */
     record Refusal(int status, String text) {
         static final Refusal VERSION = new Refusal(412, "incompatible version");
         static final Refusal CLUSTER = new Refusal(412, "cluster ID mismatch");
         static final Refusal TARGET = new Refusal(412, "to field mismatch");
-        /** The etcd that is told so ends itself. */
+        /** An etcd member that receives this refusal shuts down. */
         static final Refusal REMOVED_STREAM = new Refusal(410, "removed member");
 
         static final Refusal REMOVED = new Refusal(403, "cannot process message from removed member");
         static final Refusal UNKNOWN = new Refusal(404, "error sender not found");
-        /** Another Quoin, which takes this one for an etcd still. It looks again. */
+        /** Sent to a Quoin member that still treats this member as etcd. It then probes again. */
         static final Refusal NO_ETCD = new Refusal(404, "this member is no etcd");
     }
 
@@ -85,7 +85,7 @@ public final class EtcdReception {
         return maxMessageBytes;
     }
 
-    /** Why nobody is listened to who sends these headers, or null. */
+    /** Returns the reason for refusing any request with these headers, or null. */
     private @Nullable Refusal check(HttpHeaders headers) {
         if (headers.contains(EtcdGreeting.QUOIN)) {
             return Refusal.NO_ETCD;
@@ -100,7 +100,7 @@ public final class EtcdReception {
         return from != 0 && from != identity.memberId();
     }
 
-    /** Why a message or a snapshot is refused, or null. */
+    /** Returns the reason for refusing a message or snapshot, or null. */
     @Nullable
     Refusal checkMessage(HttpHeaders headers, String address) {
         long from = EtcdGreeting.id(headers.get(EtcdGreeting.FROM));
@@ -115,10 +115,10 @@ public final class EtcdReception {
     }
 
     /**
-     * Opens a stream that an etcd has dialled.
+     * Opens a stream that an etcd member has dialed.
      *
-     * @param opened gets the member whose stream it is
-     * @return why it is refused, or null
+     * @param opened receives the member that owns the stream
+     * @return the reason for refusing the stream, or null
      */
     @Nullable
     Refusal stream(long from, HttpHeaders headers, String address, Consumer<EtcdPeer> opened) {
@@ -155,14 +155,18 @@ public final class EtcdReception {
         return why;
     }
 
-    /** A single message has come. */
+    /** Delivers a message that arrived in its own request. */
     void received(HttpHeaders headers, byte[] message) {
         long from = EtcdGreeting.id(headers.get(EtcdGreeting.FROM));
         figures.received(from).add(message.length);
         handler.received(from, PeerLanguage.ETCD, message);
     }
 
-    /** @throws IOException when too many snapshots come in already */
+    /**
+     * Starts receiving a snapshot.
+     *
+     * @throws IOException if too many snapshots are being received
+     */
     SnapshotIntake.Transfer snapshot(HttpHeaders headers, Channel stream, SnapshotIntake.Ending ending)
             throws IOException {
         long from = EtcdGreeting.id(headers.get(EtcdGreeting.FROM));

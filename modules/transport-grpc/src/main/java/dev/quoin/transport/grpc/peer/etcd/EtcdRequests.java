@@ -28,7 +28,7 @@ import java.io.IOException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the requests of one connection of an etcd, one after the other. On its event loop. */
+/** Serves the requests on one connection from an etcd member, in order. Owned by the connection's event loop. */
 final class EtcdRequests extends ChannelInboundHandlerAdapter {
     private static final String JSON = "application/json";
     private static final String TEXT = "text/plain; charset=utf-8";
@@ -103,7 +103,7 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
         } else if (path.startsWith(MESSAGE)) {
             answer(channel, 404, "404 page not found", false);
         } else {
-            // Pages need a connection of their own. An etcd would take 404 for the end of a lease.
+            // Other endpoints need their own connection. Do not send 404, which etcd would take for an expired lease.
             answer(channel, 421, "Misdirected Request", true);
         }
     }
@@ -127,7 +127,7 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** By the snapshot's thread. */
+    /** Sends the response to a snapshot. Called on the snapshot's thread. */
     private static void over(Channel channel, @Nullable String error) {
         channel.eventLoop().execute(() -> {
             EtcdRequests requests = channel.pipeline().get(EtcdRequests.class);
@@ -152,7 +152,7 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** From here on the connection carries nothing but the stream. */
+    /** Dedicates the connection to the stream. */
     private void open(Channel channel, EtcdPeer peer, boolean appends) {
         connection.established();
         streaming = true;
@@ -160,7 +160,7 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
         EtcdGreeting.answer(accepted.headers(), reception.identity());
         accepted.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         channel.writeAndFlush(accepted);
-        // The handlers are at work further up the stack, and must not lose their ground there.
+        // Defer the removal, because these handlers are still running further up the call stack.
         channel.eventLoop().execute(() -> {
             ChannelPipeline pipeline = channel.pipeline();
             if (channel.isActive()) {

@@ -35,16 +35,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends one snapshot to an etcd: the message behind its length, then the database file, in one request of its own. On a
- * thread of its own, no faster than the other side takes it.
+ * Sends one snapshot to an etcd member in a single request: the length-prefixed message, then the database file. Runs
+ * on a dedicated thread, with backpressure from the receiver.
  */
 public final class EtcdSnapshotSender implements Runnable {
     private static final int PART_BYTES = 128 << 10;
     private static final int PARTS_UNDER_WAY = 8;
     private static final int MAX_ANSWER = 64 << 10;
-    /** A side that takes nothing for so long has given up without a word. */
+    /** A receiver that accepts no data for this long is considered dead. */
     private static final long STALL_SECONDS = 30;
-    /** The other side makes all of it durable before it answers. */
+    /** The response timeout. The receiver makes the whole snapshot durable before it responds. */
     private static final long ANSWER_SECONDS = 600;
 
     private static final int NO_CONTENT = 204;
@@ -74,7 +74,7 @@ public final class EtcdSnapshotSender implements Runnable {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // A completion of nothing takes null.
+    @SuppressWarnings("NullAway") // A Completion<Void> takes null.
     public void run() {
         try (ReadableByteChannel open = source) {
             send(open);
@@ -146,7 +146,7 @@ public final class EtcdSnapshotSender implements Runnable {
             part.release();
             throw new TimeoutException();
         }
-        // Whoever waits for room is woken by the end, too.
+        // The end of the request also releases a permit.
         if (answer.isDone()) {
             part.release();
             throw new IOException("the other member ended the snapshot: " + answer.join());
@@ -159,7 +159,7 @@ public final class EtcdSnapshotSender implements Runnable {
         }
     }
 
-    /** What the other side says in the end, or sooner. */
+    /** Receives the response, which may arrive before the request is complete. */
     private final class Answer extends SimpleChannelInboundHandler<FullHttpResponse> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) {

@@ -3,7 +3,7 @@ package dev.quoin.transport.grpc.peer.etcd;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
 
-/** As much of protobuf as the short forms of appends need. */
+/** The subset of protobuf that the compact encoding of appends needs. */
 final class Fields {
     static final int VARINT = 0;
     static final int LENGTH = 2;
@@ -38,7 +38,7 @@ final class Fields {
         throw new CorruptedFrameException("a damaged message of an etcd");
     }
 
-    /** Goes over a field's value and gives it where it is a number; else 0. */
+    /** Consumes a field's value. Returns it if it is a varint, or else 0. */
     static long value(ByteBuf in, int wireType) {
         switch (wireType) {
             case VARINT -> {

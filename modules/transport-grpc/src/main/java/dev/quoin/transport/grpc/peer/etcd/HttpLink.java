@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection for single requests, one after the other. Lives on its event loop. While the addresses of a name are
- * tried, one channel after the other gets it, and the last one counts.
+ * A connection for sequential HTTP requests. Owned by its event loop. While the addresses of a host are tried, it is
+ * installed on one channel after another, and the last one is used.
  */
 @Sharable
 final class HttpLink extends SimpleChannelInboundHandler<FullHttpResponse> {
@@ -34,12 +34,20 @@ final class HttpLink extends SimpleChannelInboundHandler<FullHttpResponse> {
     private @Nullable Completion<PeerResponse> asked;
     private @Nullable ScheduledFuture<?> timer;
 
-    /** @param idle takes the link after an answer, if it can be used again */
+    /**
+     * Creates a link that has no channel yet.
+     *
+     * @param idle receives the link after a response, if it is reusable
+     */
     HttpLink(Consumer<HttpLink> idle) {
         this.idle = idle;
     }
 
-    /** @param maxBytes the largest answer */
+    /**
+     * Adds this link to a channel.
+     *
+     * @param maxBytes the maximum response size
+     */
     void install(Channel dialled, int maxBytes) {
         channel = dialled;
         dialled.pipeline().addLast(new HttpClientCodec(), new HttpObjectAggregator(maxBytes), this);

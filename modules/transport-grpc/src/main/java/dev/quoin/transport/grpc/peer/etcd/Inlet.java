@@ -27,13 +27,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the two streams of an etcd that this member dials and reads. Each attempt ends by telling the owner why, who
- * decides about the next. Lives on one event loop.
+ * One of the two streams that this member dials and reads from an etcd member. Each attempt ends by reporting the
+ * reason to the owner, which decides whether to retry. Owned by one event loop.
  */
 final class Inlet {
     private static final String MESSAGES = "/raft/stream/message/";
     private static final String APPENDS = "/raft/stream/msgapp/";
-    /** The other side gives a sign of life three times in it. */
+    /** The read timeout. The peer sends three link heartbeats in this time. */
     private static final int SILENCE_SECONDS = 5;
 
     private static final int OK = 200;
@@ -49,16 +49,16 @@ final class Inlet {
     private boolean dialling;
     private volatile boolean open;
 
-    /** What comes of an attempt. */
+    /** Receives the events of a connection attempt. */
     interface Owner {
         void opened();
 
         void received(byte[] message);
 
-        /** This member was removed from the cluster, says the other side. */
+        /** Called when the peer reports that this member was removed from the cluster. */
         void removed();
 
-        /** It ended, or never came to be; the next attempt is the owner's. */
+        /** Called if the stream ended or could not be opened. The owner is responsible for retrying. */
         void ended(Inlet inlet, String why);
     }
 
@@ -74,7 +74,7 @@ final class Inlet {
         return open;
     }
 
-    /** Any thread. Does nothing while an attempt is under way. */
+    /** Dials the stream, unless an attempt is in progress. May be called on any thread. */
     void dial(URI url) {
         loop.execute(() -> {
             if (dialling || channel != null) {
@@ -139,7 +139,7 @@ final class Inlet {
         }
     }
 
-    /** Checks the answer's head, and passes on what comes behind it. */
+    /** Checks the response headers and passes on the body. */
     private final class Body extends ChannelInboundHandlerAdapter {
         private static final int MAX_REASON = 200;
 
@@ -194,7 +194,7 @@ final class Inlet {
         }
     }
 
-    /** Takes the messages. */
+    /** Delivers decoded messages to the owner. */
     private final class Tail extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {

@@ -5,15 +5,17 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** A body that is one message. */
+/** A request body that contains one message. */
 final class MessageBody implements RequestBody {
     private final int most;
     private final Consumer<byte[]> whole;
     private final ByteBuf collected = Unpooled.buffer();
 
     /**
-     * @param most bytes that it may have
-     * @param whole takes it
+     * Creates an empty body.
+     *
+     * @param most the maximum size in bytes
+     * @param whole receives the complete message
      */
     MessageBody(int most, Consumer<byte[]> whole) {
         this.most = most;

@@ -15,13 +15,13 @@ import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the two streams to an etcd: the etcd has dialled it and reads what is written into its answer. One that it
- * dials anew takes the place of the former. Any thread sends; the rest lives on the event loop of the stream.
+ * One of the two outbound streams to an etcd member, which dials it and reads the response body. A new stream replaces
+ * the previous one. Any thread may send; everything else runs on the stream's event loop.
  */
 final class Outlet {
-    /** The reader gives up after five seconds without a byte. */
+    /** The link heartbeat interval. The reader times out after 5 seconds without input. */
     private static final long ALIVE_MILLIS = 1600;
-    /** A heartbeat from nobody to nobody. */
+    /** A link heartbeat: a heartbeat message with no sender or recipient. */
     private static final byte[] ALIVE = {8, 8};
 
     private static final int WHOLE = 2;
@@ -34,9 +34,9 @@ final class Outlet {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private volatile @Nullable Stream current;
 
-    /** Hears of what happens to a stream, on any event loop. */
+    /** Receives stream events, on any event loop. */
     interface Owner {
-        /** It has opened or ended. */
+        /** Called when the stream has opened or ended. */
         void changed();
 
         void sent(long bytes);
@@ -55,7 +55,7 @@ final class Outlet {
         return current != null;
     }
 
-    /** Returns false when the message was dropped. */
+    /** Queues a message. Returns false if it was dropped. */
     boolean send(List<byte[]> message) {
         Stream open = current;
         if (open == null) {
@@ -81,7 +81,7 @@ final class Outlet {
         return size;
     }
 
-    /** On the loop of a stream whose place another may have taken meanwhile. */
+    /** Writes the queued messages. Runs on the event loop of a stream that may have been replaced in the meantime. */
     private void drain() {
         scheduled.set(false);
         Stream open = current;
@@ -108,7 +108,7 @@ final class Outlet {
         return next;
     }
 
-    /** Takes over a channel on which nothing but the answer's head has been written; on its event loop. */
+    /** Takes over a channel on which only the response headers have been written. Called on its event loop. */
     void open(Channel channel) {
         channel.pipeline().addLast("etcd-outlet", new Stream(channel));
     }
@@ -120,7 +120,7 @@ final class Outlet {
         }
     }
 
-    /** The channel of one of its streams. */
+    /** The handler for the channel of one stream. */
     private final class Stream extends ChannelInboundHandlerAdapter {
         private final Channel channel;
         private @Nullable Future<?> alive;
@@ -191,7 +191,7 @@ final class Outlet {
             }
         }
 
-        /** Nothing is said on the way back. */
+        /** Discards input, because the peer sends nothing in this direction. */
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ReferenceCountUtil.release(message);

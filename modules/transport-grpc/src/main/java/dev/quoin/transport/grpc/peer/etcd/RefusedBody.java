@@ -3,8 +3,8 @@ package dev.quoin.transport.grpc.peer.etcd;
 import io.netty.buffer.ByteBuf;
 
 /**
- * The body of a request that is refused. It is read up to a limit: an answer to somebody who is still sending may not
- * arrive.
+ * The body of a refused request. It is read up to a limit, because a client that is still sending may not receive the
+ * response.
  */
 final class RefusedBody implements RequestBody {
     private static final long MOST = 256 << 10;
@@ -12,10 +12,14 @@ final class RefusedBody implements RequestBody {
     private final Answer answer;
     private long left = MOST;
 
-    /** Answers once. */
+    /** Sends the response. Called once. */
     @FunctionalInterface
     interface Answer {
-        /** @param last whether the connection ends with it */
+        /**
+         * Sends the refusal.
+         *
+         * @param last whether to close the connection afterwards
+         */
         void send(boolean last);
     }
 

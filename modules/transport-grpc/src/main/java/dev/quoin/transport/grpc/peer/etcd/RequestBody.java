@@ -3,21 +3,21 @@ package dev.quoin.transport.grpc.peer.etcd;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 
-/** Takes the body of a request. On the event loop of its connection. */
+/** Receives the body of a request. Called on the connection's event loop. */
 interface RequestBody {
     /**
-     * Takes the next bytes.
+     * Receives the next bytes.
      *
-     * @throws IOException saying what is wrong with them
+     * @throws IOException if they are invalid
      */
     void take(ByteBuf bytes) throws IOException;
 
-    /** What had arrived was handed over. */
+    /** Called after the available input has been delivered. */
     default void pause() {}
 
-    /** All has come. */
+    /** Called when the body is complete. */
     void end() throws IOException;
 
-    /** The connection was lost. */
+    /** Called if the connection is lost. */
     default void broken() {}
 }

@@ -6,14 +6,18 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 
-/** A body with a snapshot: the length of a message, the message, and the database up to the end. */
+/** A request body with a snapshot: the message length, the message, and then the database. */
 final class SnapshotBody implements RequestBody {
     private final SnapshotIntake.Transfer transfer;
     private final int most;
     private final ByteBuf head = Unpooled.buffer();
     private boolean begun;
 
-    /** @param most bytes that the message may have */
+    /**
+     * Creates an empty body.
+     *
+     * @param most the maximum message size in bytes
+     */
     SnapshotBody(SnapshotIntake.Transfer transfer, int most) {
         this.transfer = transfer;
         this.most = most;

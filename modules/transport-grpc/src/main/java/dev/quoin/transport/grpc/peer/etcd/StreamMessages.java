@@ -8,9 +8,9 @@ import io.netty.handler.codec.CorruptedFrameException;
 import java.util.List;
 
 /**
- * Reads one of the two streams of an etcd, and passes on its messages, encoded; signs of life are left out. On the
- * stream of appends, one that goes on where the last one ended, in the same term, comes without the message around its
- * entries, which is put back. Lengths have eight bytes, highest first.
+ * Decodes one of the two streams from an etcd member into serialized messages, and drops link heartbeats. On the append
+ * stream, an append that continues the previous one in the same term arrives as bare entries, and the enclosing message
+ * is rebuilt. Lengths are 8 bytes, big-endian.
  */
 final class StreamMessages extends ByteToMessageDecoder {
     private static final int ALIVE = 0;
@@ -27,7 +27,7 @@ final class StreamMessages extends ByteToMessageDecoder {
     private static final int COMMIT = 8;
     private static final int APPEND = 3;
 
-    /** What a message may have around its entries. */
+    /** The allowance in bytes for the fields of a message other than its entries. */
     private static final int AROUND = 4096;
 
     private final boolean appends;
@@ -37,7 +37,11 @@ final class StreamMessages extends ByteToMessageDecoder {
     private long term;
     private long index;
 
-    /** @param maxMessageBytes the largest message */
+    /**
+     * Creates the decoder for one stream.
+     *
+     * @param maxMessageBytes the maximum message size
+     */
     StreamMessages(boolean appends, long from, long to, int maxMessageBytes) {
         this.appends = appends;
         this.from = from;
@@ -87,7 +91,7 @@ final class StreamMessages extends ByteToMessageDecoder {
         }
     }
 
-    /** A heartbeat from nobody to nobody. */
+    /** Returns true for a link heartbeat, which has no sender or recipient. */
     private static boolean isSignOfLife(byte[] message) {
         ByteBuf in = Unpooled.wrappedBuffer(message);
         while (in.isReadable()) {
@@ -101,7 +105,7 @@ final class StreamMessages extends ByteToMessageDecoder {
         return true;
     }
 
-    /** Remembers where a message ends, as the other side does. */
+    /** Records the term and last index of a message, as the sender's encoder does. */
     private void follow(ByteBuf message) {
         index = 0;
         term = 0;

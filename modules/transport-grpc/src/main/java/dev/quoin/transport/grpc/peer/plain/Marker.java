@@ -6,19 +6,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The bytes that end HTTP/2 on a connection. The member that dialled may still have answered settings and pings while
- * the other one agreed to leave HTTP/2, so everything ahead of the marker is skipped. For one thread.
+ * The marker that ends HTTP/2 on a connection. The dialing member may still acknowledge settings and pings after its
+ * peer has agreed to plain framing, so all bytes before the marker are skipped. Not thread-safe.
  */
 public final class Marker {
-    /** Its first byte does not occur again in it, so a search never has to go back. */
+    /** The first byte occurs only once in the marker, so a search never has to backtrack. */
     private static final byte[] BYTES = "QUOIN plain/1\r\n\n".getBytes(StandardCharsets.US_ASCII);
-    /** HTTP/2 answers in frames of a few bytes. */
+    /** The limit on skipped bytes. HTTP/2 acknowledgments take only a few. */
     private static final int MAX_SKIPPED = 4096;
 
     private int matched;
     private int skipped;
 
-    /** As it is sent. */
+    /** Returns the marker in wire format. */
     public static ByteBuf bytes() {
         return Unpooled.copiedBuffer(BYTES);
     }
@@ -26,8 +26,8 @@ public final class Marker {
     /**
      * Reads up to the end of the marker.
      *
-     * @return whether all of it has come
-     * @throws IOException when too much has come without it
+     * @return true if the whole marker has arrived
+     * @throws IOException if too many bytes arrive without it
      */
     public boolean found(ByteBuf in) throws IOException {
         while (matched < BYTES.length && in.isReadable()) {

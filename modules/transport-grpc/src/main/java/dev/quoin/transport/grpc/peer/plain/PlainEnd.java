@@ -18,12 +18,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a connection that leaves HTTP/2. Its bytes are from then on those of one gRPC stream, without frames
- * around them: messages, and between them pings and their answers, which are empty messages with a flag of their own.
- * Lives on the connection's event loop.
+ * One end of a connection that switches from HTTP/2 to plain framing. The connection then carries the bytes of one gRPC
+ * stream without HTTP/2 frames. Pings and their acknowledgments are empty messages with special flags. Owned by the
+ * connection's event loop.
  */
 public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAssembler.Sink {
-    /** Flags in the place where gRPC says whether a message is compressed. */
+    /** Flag values that take the place of gRPC's compression flag. */
     protected static final int PING = 2;
 
     protected static final int ANSWER = 3;
@@ -38,26 +38,28 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
     private boolean over;
 
     /**
-     * @param maxBytes the largest message
-     * @param idle after so long without a sign of life the connection is given up
+     * Creates one end of a connection.
+     *
+     * @param maxBytes the maximum message size
+     * @param idle the time without input after which the connection is closed
      */
     protected PlainEnd(int maxBytes, Duration idle) {
         this.assembler = new MessageAssembler(maxBytes);
         this.idleNanos = idle.toNanos();
     }
 
-    /** HTTP/2 has left the connection; what is written to it goes out as it is. */
+    /** Called after the HTTP/2 handlers are removed. From then on, writes are sent unframed. */
     protected abstract void begun(ChannelHandlerContext context);
 
-    /** Is called a few times in each idle timeout, and right after {@link #begun}. */
+    /** Called right after {@link #begun}, and a few times per idle timeout. */
     protected abstract void tick(ChannelHandlerContext context);
 
-    /** The connection has ended; told once. */
+    /** Called once, when the connection has ended. */
     protected abstract void lost(String why);
 
     /**
-     * Takes a connection over from HTTP/2. What its handlers write from now on is dropped, and what comes in does not
-     * reach them any more. All that they have written before goes out.
+     * Takes over a connection from HTTP/2. From now on, writes of the HTTP/2 handlers are dropped and input no longer
+     * reaches them. Their earlier writes are still sent.
      */
     public final void takeOver(Channel connection) {
         ChannelPipeline pipeline = connection.pipeline();
@@ -70,7 +72,7 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
         ChannelHandlerContext context = pipeline.context(this);
         context.flush();
         connection.closeFuture().addListener(closed -> end("the connection was lost"));
-        // HTTP/2's handlers are at work further up the stack, and must not lose their ground there.
+        // Defer the removal, because the HTTP/2 handlers are still running further up the call stack.
         connection.eventLoop().execute(() -> leaveHttp2(context));
     }
 
@@ -78,7 +80,7 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
         if (over || context.isRemoved()) {
             return;
         }
-        // To them the connection has ended. So whatever else was opened on it ends as well.
+        // Signal a closed connection to the HTTP/2 handlers, which also ends any other streams on it.
         context.fireChannelInactive();
         ChannelPipeline pipeline = context.pipeline();
         while (pipeline.last() != this) {
@@ -93,7 +95,7 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
         long silent = System.nanoTime() - heard;
         if (silent >= idleNanos) {
             end("no sign of life for " + TimeUnit.NANOSECONDS.toMillis(idleNanos) + " ms");
-            // Past TLS, which would wait for the other side.
+            // Bypass TLS, whose close would wait for the peer.
             context.channel().unsafe().close(context.newPromise());
             return;
         }
@@ -102,7 +104,7 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
         next = context.executor().schedule(() -> look(context), pause, TimeUnit.NANOSECONDS);
     }
 
-    /** An empty message with a flag. */
+    /** Returns an empty message with a flag. */
     protected static ByteBuf empty(ChannelHandlerContext context, int flag) {
         return context.alloc().directBuffer(Grpc.PREFIX_BYTES).writeByte(flag).writeInt(0);
     }
@@ -122,7 +124,7 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
         }
     }
 
-    /** Reads what has come. */
+    /** Decodes received bytes. */
     protected void read(ByteBuf bytes) throws IOException {
         assembler.add(bytes, this);
     }

@@ -1,6 +1,6 @@
 /**
- * Connections that leave HTTP/2 after the greeting. One lane has such a connection to itself, so HTTP/2's frames,
- * windows and streams would say nothing more about its messages.
+ * Plain framing for connections that leave HTTP/2 after the handshake. Such a connection carries only one lane, so it
+ * has no use for HTTP/2's frames, windows and streams.
  */
 @NullMarked
 package dev.quoin.transport.grpc.peer.plain;

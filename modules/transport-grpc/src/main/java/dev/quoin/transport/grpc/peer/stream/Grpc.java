@@ -11,11 +11,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** How gRPC looks on HTTP/2: paths, headers, the five bytes ahead of a message, and how a call ends. */
+/** The gRPC wire format on HTTP/2: paths, headers, the 5-byte message prefix and the final status. */
 public final class Grpc {
     public static final String MESSAGES = "/quoin.peer.v1.Peer/Messages";
     public static final String SNAPSHOT = "/quoin.peer.v1.Peer/Snapshot";
-    /** The question's name follows. */
+    /** The path prefix of peer RPCs. The method name follows. */
     public static final String CALL = "/quoin.peer.v1.Call/";
 
     public static final AsciiString CONTENT_TYPE = AsciiString.cached("content-type");
@@ -24,10 +24,10 @@ public final class Grpc {
     public static final AsciiString TRAILERS = AsciiString.cached("trailers");
     private static final AsciiString STATUS = AsciiString.cached("grpc-status");
     private static final AsciiString MESSAGE = AsciiString.cached("grpc-message");
-    /** Why, in the words of the consensus contract; or that the caller was removed. */
+    /** The failure reason, as named in the consensus contract, or the notice that the caller was removed. */
     private static final AsciiString REASON = AsciiString.cached("quoin-reason");
 
-    /** In a request: the caller would leave HTTP/2. In the answer: both do. */
+    /** In a request, offers plain framing. In a response, accepts it. */
     private static final AsciiString FRAMING = AsciiString.cached("quoin-framing");
 
     private static final AsciiString PLAIN = AsciiString.cached("plain");
@@ -37,15 +37,15 @@ public final class Grpc {
     private Grpc() {}
 
     /**
-     * How a call ended.
+     * The final status of a call.
      *
-     * @param code of gRPC, 0 for success
-     * @param message why
-     * @param reason in one word, or empty
+     * @param code the gRPC status code, 0 for success
+     * @param message the error message
+     * @param reason a one-word reason, or empty
      */
     public record Ending(int code, String message, String reason) {
         public static final Ending OK = new Ending(0, "", "");
-        /** The caller is not a member any more. */
+        /** The reason for refusing a caller that is no longer a member. */
         public static final String REMOVED = "REMOVED";
 
         public static final int INTERNAL = 13;
@@ -54,22 +54,22 @@ public final class Grpc {
         public static final int UNIMPLEMENTED = 12;
     }
 
-    /** The headers with which an answer begins. */
+    /** Returns the initial response headers. */
     public static Http2Headers accepted() {
         return new DefaultHttp2Headers().status("200").set(CONTENT_TYPE, CONTENT_TYPE_GRPC);
     }
 
-    /** Says that messages travel without HTTP/2's frames. */
+    /** Adds the header that selects plain framing. */
     public static Http2Headers setPlain(Http2Headers headers) {
         return headers.set(FRAMING, PLAIN);
     }
 
-    /** Whether headers say so. */
+    /** Returns true if the headers select plain framing. */
     public static boolean isPlain(Http2Headers headers) {
         return headers.contains(FRAMING, PLAIN);
     }
 
-    /** The headers with which an answer ends; with those it begins with, where it has not begun. */
+    /** Returns the trailers of a response, combined with the initial headers if those have not been sent. */
     public static Http2Headers ending(Ending ending, boolean begun) {
         Http2Headers headers = begun ? new DefaultHttp2Headers() : accepted();
         headers.set(STATUS, Integer.toString(ending.code));
@@ -84,7 +84,7 @@ public final class Grpc {
         return headers;
     }
 
-    /** What headers say of the end, or null where they are not the last. */
+    /** Returns the final status in these headers, or null if they do not end the call. */
     public static @Nullable Ending endingIn(Http2Headers headers) {
         CharSequence code = headers.get(STATUS);
         if (code == null) {
@@ -109,7 +109,7 @@ public final class Grpc {
         }
     }
 
-    /** What goes ahead of a message. */
+    /** Writes a message prefix. */
     public static ByteBuf prefix(ByteBuf frame, int bytes) {
         return frame.writeByte(0).writeInt(bytes);
     }

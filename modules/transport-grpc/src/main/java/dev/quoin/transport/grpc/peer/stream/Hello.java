@@ -14,15 +14,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a stream says of itself in its headers.
+ * The handshake in the request headers of a peer stream.
  *
- * @param version of the protocol that the caller speaks
- * @param clusterId of the caller; 0 where it asks because it does not know yet
- * @param from the caller's member id; 0 where it has none yet
- * @param to the member id that the caller believes it has reached; 0 where it does not know
- * @param lane of a stream of messages, else null
- * @param urls where the caller is reached; may be empty
- * @param plain whether the caller would leave HTTP/2 once it is let in
+ * @param version the caller's protocol version
+ * @param clusterId the caller's cluster ID, or 0 if it does not know it yet
+ * @param from the caller's member ID, or 0 if it has none yet
+ * @param to the member ID that the caller expects to reach, or 0 if unknown
+ * @param lane the lane of a message stream, or else null
+ * @param urls the caller's peer URLs; may be empty
+ * @param plain whether the caller offers to switch to plain framing once it is admitted
  */
 public record Hello(
         int version,
@@ -32,7 +32,7 @@ public record Hello(
         @Nullable Lane lane,
         List<URI> urls,
         boolean plain) {
-    /** The protocol of this program. A member of a later one speaks this one to us. */
+    /** The protocol version of this build. Members with a later version use this one to talk to it. */
     public static final int VERSION = 1;
 
     private static final AsciiString VERSION_HEADER = AsciiString.cached("quoin-peer-version");
@@ -42,17 +42,17 @@ public record Hello(
     private static final AsciiString LANE = AsciiString.cached("quoin-lane");
     private static final AsciiString URLS = AsciiString.cached("quoin-from-urls");
 
-    /** Of a question or a snapshot. */
+    /** Returns the handshake for a peer RPC or a snapshot. */
     public static Hello of(long clusterId, long from, long to) {
         return new Hello(VERSION, clusterId, from, to, null, List.of(), false);
     }
 
-    /** Of a stream of messages. */
+    /** Returns the handshake for a message stream. */
     public static Hello of(long clusterId, long from, long to, Lane lane, List<URI> urls, boolean plain) {
         return new Hello(VERSION, clusterId, from, to, lane, urls, plain);
     }
 
-    /** The headers of a request to a path. */
+    /** Returns the headers of a request to a path. */
     public Http2Headers headers(String path, String authority, boolean tls) {
         Http2Headers headers = new DefaultHttp2Headers()
                 .method("POST")
@@ -77,7 +77,11 @@ public record Hello(
         return headers;
     }
 
-    /** @throws IOException for headers that are not those of a member */
+    /**
+     * Parses a handshake.
+     *
+     * @throws IOException if the headers are not a valid peer handshake
+     */
     public static Hello read(Http2Headers headers) throws IOException {
         try {
             CharSequence lane = headers.get(LANE);

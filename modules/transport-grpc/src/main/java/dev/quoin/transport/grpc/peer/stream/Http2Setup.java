@@ -21,10 +21,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Prepares a connection between members for HTTP/2. Both sides ask for signs of life, and end a connection that gives
- * none.
- */
+/** Sets up HTTP/2 on a peer connection. Both sides send keepalive pings, and close a connection that stays silent. */
 public final class Http2Setup {
     private static final int STREAM_WINDOW = 1 << 20;
     private static final int CONNECTION_WINDOW = 16 << 20;
@@ -32,18 +29,22 @@ public final class Http2Setup {
     private static final int MAX_HEADER_BYTES = 16 << 10;
     private static final int PINGS_A_TIMEOUT = 3;
 
-    /** Settings, pings and their like in a second: a member sends a few. */
+    /** The limit per second on control frames such as SETTINGS and PING. A member sends only a few. */
     private static final int MAX_HOUSEKEEPING = 100;
 
     private Http2Setup() {}
 
     public static void client(Channel channel, Duration idle) {
         add(channel, Http2FrameCodecBuilder.forClient(), idle, new RefuseStreams(), failure -> {
-            // Whoever dialled is told by its streams.
+            // The dialer learns of the failure through its streams.
         });
     }
 
-    /** @param failed is told why a connection cannot go on, on its event loop */
+    /**
+     * Sets up an inbound connection.
+     *
+     * @param failed receives the cause of a connection failure, on the event loop
+     */
     public static void server(Channel channel, Duration idle, ChannelHandler streams, Consumer<Throwable> failed) {
         add(channel, Http2FrameCodecBuilder.forServer(), idle, streams, failed);
     }
@@ -71,7 +72,7 @@ public final class Http2Setup {
         pipeline.addLast(new Tail(failed));
     }
 
-    /** Nobody but the one who dialled opens streams. */
+    /** Refuses streams from the accepting side. Only the dialer may open streams. */
     @ChannelHandler.Sharable
     private static final class RefuseStreams extends ChannelInboundHandlerAdapter {
         @Override
@@ -80,9 +81,9 @@ public final class Http2Setup {
         }
     }
 
-    /** Widens the connection's window, asks for signs of life, and ends a connection without any. */
+    /** Enlarges the connection window, sends keepalive pings, and closes a silent connection. */
     private static final class Liveness extends ChannelDuplexHandler {
-        /** A connection that was dialled becomes active later; one that was accepted already is. */
+        /** Handles an accepted connection, which is already active. A dialed connection becomes active later. */
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
             if (context.channel().isActive()) {
@@ -114,7 +115,7 @@ public final class Http2Setup {
         }
     }
 
-    /** What nobody wants of the connection's own frames, and its failures: it ends, and its streams tell. */
+    /** Discards unhandled connection frames, and closes the connection on failure. Its streams report the failure. */
     private static final class Tail extends ChannelInboundHandlerAdapter {
         private final Consumer<Throwable> failed;
         private long second;

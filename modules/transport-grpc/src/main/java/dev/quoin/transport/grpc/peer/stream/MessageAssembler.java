@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Puts messages together from the pieces in which they arrive. For one thread. */
+/** Reassembles messages from the chunks in which they arrive. Not thread-safe. */
 public final class MessageAssembler {
     private static final byte[] EMPTY = {};
 
@@ -15,28 +15,36 @@ public final class MessageAssembler {
     private byte @Nullable [] message;
     private int filled;
 
-    /** Takes what was put together. */
+    /** Receives reassembled messages. */
     @FunctionalInterface
     public interface Sink {
-        /** A whole message. */
+        /** Receives a complete message. */
         void message(byte[] message);
 
         /**
-         * An empty message with a flag that is not gRPC's.
+         * Receives an empty message with a non-gRPC flag.
          *
-         * @throws IOException where it means nothing
+         * @throws IOException if the flag is not valid here
          */
         default void signal(int flag) throws IOException {
             throw new IOException("a message that is compressed or no message at all");
         }
     }
 
-    /** @param maxBytes the largest message */
+    /**
+     * Creates an assembler.
+     *
+     * @param maxBytes the maximum message size
+     */
     public MessageAssembler(int maxBytes) {
         this.maxBytes = maxBytes;
     }
 
-    /** @throws IOException for what is no message */
+    /**
+     * Consumes a chunk and delivers the messages that it completes.
+     *
+     * @throws IOException if the input is malformed
+     */
     public void add(ByteBuf piece, Sink whole) throws IOException {
         while (piece.isReadable()) {
             if (message == null) {
@@ -52,7 +60,7 @@ public final class MessageAssembler {
         }
     }
 
-    /** Whether a message has begun and not ended. */
+    /** Returns true if a message is partly received. */
     boolean isInside() {
         return prefixRead > 0 || message != null;
     }

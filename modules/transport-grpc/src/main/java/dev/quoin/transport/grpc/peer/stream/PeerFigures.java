@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
-/** What is measured of the traffic between members, under etcd's names. Safe for use by any thread. */
+/** The peer traffic metrics, under etcd's names. Thread-safe. */
 public final class PeerFigures {
     private final Meters meters;
     private final Label local;
@@ -19,20 +19,20 @@ public final class PeerFigures {
     }
 
     /**
-     * What is sent to one member.
+     * The metrics of outbound traffic to one member.
      *
-     * @param bytes of messages
-     * @param failures messages that were dropped, or lost with a connection
-     * @param losses of connections
-     * @param roundTrips how long answers to pings take
+     * @param bytes the message bytes sent
+     * @param failures the messages dropped, or lost with a connection
+     * @param losses the connections lost
+     * @param roundTrips the ping round-trip times
      */
     public record Outbound(LongAdder bytes, LongAdder failures, LongAdder losses, Meters.Histogram roundTrips) {}
 
     /**
-     * Begins to measure what is sent to a member.
+     * Registers the metrics of outbound traffic to a member.
      *
-     * @param known whether it is a member still
-     * @param active whether it is reached
+     * @param known whether it is still a member
+     * @param active whether it is reachable
      */
     public Outbound outbound(long member, BooleanSupplier known, BooleanSupplier active) {
         Label to = new Label("To", Long.toHexString(member));
@@ -70,7 +70,7 @@ public final class PeerFigures {
         meters.gauge(name, help, () -> yes.getAsBoolean() ? 1 : 0, local, remote);
     }
 
-    /** Counts the bytes that come from a member. */
+    /** Returns the counter of bytes received from a member. */
     public LongAdder received(long member) {
         return received.computeIfAbsent(member, id -> {
             LongAdder bytes = new LongAdder();

@@ -10,15 +10,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The configuration of the links.
+ * The configuration of the peer transport.
  *
- * @param queueMessages that may wait to be sent on one lane to one member
- * @param queueBytes that these may have
- * @param dialTimeout for a connection and the greeting on it together
- * @param callTimeout for a question to be answered
- * @param idleTimeout after which a connection on which nothing comes in is given up
- * @param maxConnections that other members may have open here
- * @param plain whether connections for messages leave HTTP/2 after the greeting
+ * @param queueMessages the maximum number of queued messages per lane and member
+ * @param queueBytes the maximum total size of those messages
+ * @param dialTimeout the timeout for connecting and the handshake together
+ * @param callTimeout the timeout of a peer RPC
+ * @param idleTimeout the time without input after which a connection is closed
+ * @param maxConnections the maximum number of inbound peer connections
+ * @param plain whether message connections switch from HTTP/2 to plain framing after the handshake
  */
 public record PeerSettings(
         int queueMessages,
@@ -37,7 +37,7 @@ public record PeerSettings(
     private static final String FRAMING = "peer-framing";
     private static final String PLAIN = "plain";
 
-    /** Reads the values. */
+    /** Reads the settings from configuration values. */
     public static PeerSettings of(ConfigValues values) {
         return new PeerSettings(
                 (int) values.number(QUEUE_MESSAGES),
@@ -49,7 +49,7 @@ public record PeerSettings(
                 values.text(FRAMING).equals(PLAIN));
     }
 
-    /** The keys. */
+    /** Returns the specification of the configuration keys. */
     public static ConfigSpec spec() {
         return ConfigSpec.builder()
                 .key(

@@ -14,12 +14,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Snapshots that come in, each with a thread that writes what arrives. Nothing more is read from the network while it
- * writes, so that little is in memory however large the snapshot.
+ * Receives snapshots, each on its own writer thread. Reading from the network pauses while that thread writes, so
+ * memory use is small regardless of the snapshot size.
  */
 public final class SnapshotIntake implements AutoCloseable {
     private static final int MAX_AT_ONCE = 2;
-    /** One frame can end one message and hold several more; the network reads a frame at a time only. */
+    /**
+     * The queue capacity. One frame can end one message and hold several more, but only one frame is read at a time.
+     */
     private static final int MAX_PARTS = 1 << 16;
 
     private static final byte[] END = new byte[0];
@@ -30,14 +32,22 @@ public final class SnapshotIntake implements AutoCloseable {
     /** Begins to receive a snapshot. */
     @FunctionalInterface
     public interface Opener {
-        /** @param message which the snapshot comes behind */
+        /**
+         * Opens the receiver for a snapshot.
+         *
+         * @param message the message that precedes the snapshot data
+         */
         SnapshotReceiver open(byte[] message) throws IOException;
     }
 
-    /** Is told by the snapshot's thread how it ended. */
+    /** Receives the outcome of a transfer, on the snapshot's thread. */
     @FunctionalInterface
     public interface Ending {
-        /** @param error null when all of it has been taken over */
+        /**
+         * Reports the outcome.
+         *
+         * @param error the error message, or null if the whole snapshot was accepted
+         */
         void ended(@Nullable String error);
     }
 
@@ -53,9 +63,9 @@ public final class SnapshotIntake implements AutoCloseable {
     }
 
     /**
-     * Begins to take a snapshot from a channel, which is read only when there is room.
+     * Starts receiving a snapshot from a channel, which is then read only on demand.
      *
-     * @throws IOException when too many come in already
+     * @throws IOException if too many snapshots are being received
      */
     public Transfer begin(Channel stream, Opener opener, Ending ending) throws IOException {
         Transfer transfer = new Transfer(stream, opener, ending);
@@ -74,7 +84,7 @@ public final class SnapshotIntake implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    /** One of them. Its methods are called on the channel's event loop. */
+    /** One inbound snapshot. Its methods other than {@code run} are called on the channel's event loop. */
     public final class Transfer implements Runnable {
         private final Channel stream;
         private final Opener opener;
@@ -89,27 +99,27 @@ public final class SnapshotIntake implements AutoCloseable {
             this.ending = ending;
         }
 
-        /** The first is the message, the others are the snapshot's bytes. */
+        /** Queues a part. The first part is the message, and the others are snapshot data. */
         public void part(byte[] part) {
-            // An empty part says nothing, and the markers are empty too.
+            // Skip empty parts: they carry no data, and the sentinels are empty too.
             if (part.length > 0) {
                 parts.add(part);
             }
         }
 
-        /** What had arrived was handed over. One read from the network seldom brings a whole part. */
+        /** Reads again if the writer is still waiting, because one network read rarely completes a part. */
         public void pause() {
             if (hungry && parts.isEmpty()) {
                 stream.read();
             }
         }
 
-        /** The other side has said all. */
+        /** Reports that the peer has finished sending. */
         public void finished() {
             parts.add(END);
         }
 
-        /** The stream broke. */
+        /** Reports that the stream broke. */
         public void broken() {
             parts.add(BROKEN);
         }

@@ -12,26 +12,33 @@ import io.netty.handler.codec.http2.Http2ResetFrame;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 
-/** One end of a stream: puts messages together and tells once how it ends. Lives on the connection's event loop. */
+/**
+ * One end of a peer stream. Reassembles messages, and reports the end of the stream once. Owned by the connection's
+ * event loop.
+ */
 public abstract class StreamEnd extends ChannelInboundHandlerAdapter {
     private final MessageAssembler assembler;
     private boolean ended;
 
-    /** @param maxBytes the largest message */
+    /**
+     * Creates one end of a stream.
+     *
+     * @param maxBytes the maximum message size
+     */
     protected StreamEnd(int maxBytes) {
         assembler = new MessageAssembler(maxBytes);
     }
 
-    /** Headers came, first or last ones. */
+    /** Called for initial headers and for trailers. */
     protected abstract void headers(ChannelHandlerContext context, Http2Headers headers) throws IOException;
 
-    /** A whole message came. */
+    /** Called for each complete message. */
     protected abstract void message(ChannelHandlerContext context, byte[] message);
 
-    /** The other side has said all. */
+    /** Called when the peer has finished sending. */
     protected abstract void finished(ChannelHandlerContext context);
 
-    /** The stream broke before it was finished. */
+    /** Called if the stream breaks before it has finished. */
     protected abstract void broken(String why);
 
     @Override
@@ -76,7 +83,7 @@ public abstract class StreamEnd extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Nothing more is told of this stream. */
+    /** Suppresses further callbacks for this stream. */
     protected final void end() {
         ended = true;
     }

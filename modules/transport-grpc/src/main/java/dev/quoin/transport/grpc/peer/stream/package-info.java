@@ -1,7 +1,4 @@
-/**
- * One stream between members, seen from either end: the greeting in its headers, its messages, and its HTTP/2
- * connection.
- */
+/** The code that both ends of a peer stream share: the handshake headers, messages and the HTTP/2 connection. */
 @NullMarked
 package dev.quoin.transport.grpc.peer.stream;
 

@@ -8,9 +8,9 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
 class RoundTripsTest {
-    /** Whoever dials must hear of the end of such a connection, and dial again. */
+    /** The dialer must be notified that such a connection has closed, so that it dials again. */
     @Test
-    void aConnectionThatHasClosedIsLeftAlone() {
+    void ignoresClosedConnection() {
         EmbeddedChannel connection = new EmbeddedChannel();
         connection.close();
         assertThatCode(() -> RoundTrips.measure(
