@@ -1,6 +1,5 @@
 /**
- * The client API as JSON over HTTP/1.1 and WebSocket, and the operational pages. A plugin: it provides, and exports
- * nothing.
+ * The client API as JSON over HTTP/1.1 and WebSocket, and the operational endpoints. A plugin that exports no packages.
  */
 module dev.quoin.transport.http {
     requires static org.jspecify;

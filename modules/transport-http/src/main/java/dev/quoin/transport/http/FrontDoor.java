@@ -17,8 +17,8 @@ import java.net.URISyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes every request: asks who may come in, puts paths into their plain form, and parts the API from the pages. In
- * etcd's order and words.
+ * The entry point for all requests: checks access, normalizes the path, and routes to the gateway or to a page. Follows
+ * etcd's order of checks and its messages.
  */
 final class FrontDoor implements RequestHandler {
     private static final byte[] NO_BODY = {};
@@ -45,7 +45,7 @@ final class FrontDoor implements RequestHandler {
 
     @Override
     public RequestBody begin(Exchange exchange) {
-        // Ports without the API have probes and scrapers for visitors, no browsers.
+        // Ports without the API serve probes and scrapers, not browsers.
         if (serves && !visitors.letIn(exchange)) {
             return RequestBody.NONE;
         }
@@ -65,7 +65,7 @@ final class FrontDoor implements RequestHandler {
         return page(exchange, path);
     }
 
-    /** Sends a client to the plain form of a path, with a link for people who look at it. */
+    /** Redirects to the normalized path, with an HTML link for human readers. */
     private static void redirect(Exchange exchange, String path, String query) {
         String location = encode(path) + (query.isEmpty() ? "" : "?" + query);
         exchange.addHeader("Location", location);
@@ -77,7 +77,7 @@ final class FrontDoor implements RequestHandler {
         }
     }
 
-    /** What was decoded may hold anything, line breaks too. */
+    /** Encodes a path again, because the decoded form may contain any character, including line breaks. */
     private static String encode(String path) {
         try {
             return new URI(null, null, path, null).toASCIIString();

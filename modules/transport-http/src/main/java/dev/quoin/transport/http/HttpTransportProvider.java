@@ -8,7 +8,7 @@ import dev.quoin.net.protocol.ConnectionProtocol;
 import dev.quoin.transport.http.wire.HttpOptions;
 import dev.quoin.transport.http.wire.HttpProtocol;
 
-/** The transport {@code http}. */
+/** Provides the {@code http} client transport. */
 public class HttpTransportProvider implements ConnectionProtocolProvider {
     @Override
     public String name() {

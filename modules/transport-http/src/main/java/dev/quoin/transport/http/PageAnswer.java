@@ -12,11 +12,15 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves a page. Its answer may come later, from any thread. */
+/** Serves a page, whose response may be produced later on any thread. */
 record PageAnswer(Exchange exchange, String path, PageHandler handler, Authenticator authenticator) {
     private static final Logger LOG = LoggerFactory.getLogger(PageAnswer.class);
 
-    /** @param whenGone takes tasks for when the client has gone before its answer */
+    /**
+     * Passes the request to the page's handler.
+     *
+     * @param whenGone registers tasks to run if the client disconnects before the response
+     */
     void serve(byte[] body, Consumer<Runnable> whenGone) {
         LoopQueue loop = exchange.connection().loop();
         PageRequest request = new PageRequest(

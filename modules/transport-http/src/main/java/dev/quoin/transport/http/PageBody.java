@@ -8,7 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects the body of a request for a page that takes one, then serves the page. */
+/** Collects the request body for a page that accepts one, then serves the page. */
 final class PageBody implements RequestBody {
     private final Exchange exchange;
     private final PageAnswer answer;
@@ -55,7 +55,7 @@ final class PageBody implements RequestBody {
         }
     }
 
-    /** From any thread. */
+    /** Registers a task to run if the client disconnects. May be called on any thread. */
     private void whenGone(Runnable task) {
         exchange.connection().loop().execute(() -> {
             if (gone) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which hosts a request may name, and which web pages may ask (CORS). */
+/** Enforces the host whitelist and the allowed origins (CORS). */
 final class Visitors {
     private static final Logger LOG = LoggerFactory.getLogger(Visitors.class);
     private static final String ALL = "*";
@@ -21,8 +21,8 @@ final class Visitors {
     }
 
     /**
-     * Adds the headers for browsers. False when the request has been answered: it was refused, or a browser's question
-     * about these headers.
+     * Adds the CORS headers. Returns false if the request has already been answered, because it was refused or was a
+     * preflight request.
      */
     boolean letIn(Exchange exchange) {
         if (!exchange.connection().tls() && !isKnownHost(exchange)) {
@@ -48,7 +48,7 @@ final class Visitors {
         return origin != null && origins.contains(origin) ? origin : null;
     }
 
-    /** A page in a browser may reach this port under a name that its author chose (DNS rebinding, CVE-2018-5702). */
+    /** Checks the Host header, because a web page can reach this port under any name (DNS rebinding, CVE-2018-5702). */
     private boolean isKnownHost(Exchange exchange) {
         if (hosts.isEmpty() || hosts.contains(ALL)) {
             return true;

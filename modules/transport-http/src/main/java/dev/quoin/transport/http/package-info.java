@@ -1,4 +1,4 @@
-/** The HTTP transport's entry, and the order in which a request is looked at. */
+/** The provider of the HTTP transport, and the checks and routing of requests. */
 @NullMarked
 package dev.quoin.transport.http;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Requests that are no good, and clients that are too slow. */
+/** Tests invalid requests and slow clients. */
 final class AbuseTest extends HttpTest {
     private static final String CLOSE = "Host: x\r\nConnection: close\r\n\r\n";
 
@@ -37,7 +37,7 @@ final class AbuseTest extends HttpTest {
     }
 
     @Test
-    void headsThatAreTooLargeAreRefused() throws Exception {
+    void refusesOversizedHeaders() throws Exception {
         serve();
         assertThat(status(raw("GET /page HTTP/1.1\r\nX: " + "x".repeat(100_000) + "\r\n" + CLOSE)))
                 .isEqualTo("431");
@@ -59,9 +59,9 @@ final class AbuseTest extends HttpTest {
         assertThat(status(firstAnswer(chunked.toString()))).isEqualTo("413");
     }
 
-    /** The system holds some megabytes on its way. At full speed, the second until the end would be worth hundreds. */
+    /** The kernel buffers a few megabytes. An unthrottled client would send hundreds in the second before the close. */
     @Test
-    void aBodyWithoutEndIsSoonNotReadAnyMore() throws Exception {
+    void stopsReadingEndlessBody() throws Exception {
         serve();
         byte[] chunk = ("10000\r\n" + " ".repeat(0x10000) + "\r\n").getBytes(StandardCharsets.US_ASCII);
         long sent = 0;
@@ -79,7 +79,7 @@ final class AbuseTest extends HttpTest {
     }
 
     @Test
-    void unfinishedRequestsOfAllTogetherAreBounded() throws Exception {
+    void boundsIncompleteRequestsAcrossConnections() throws Exception {
         config.put("max-held-requests", "64KiB");
         serve();
         String head = "POST /v3/kv/range HTTP/1.1\r\nHost: x\r\nContent-Length: 50000\r\n\r\n";
@@ -110,14 +110,14 @@ final class AbuseTest extends HttpTest {
         }
     }
 
-    /** The server may close while the client still sends. */
+    /** Returns the first response. The server may close while the client is still sending. */
     private String firstAnswer(String bytes) throws IOException {
         try (Socket socket = connect()) {
             Thread.ofPlatform().start(() -> {
                 try {
                     socket.getOutputStream().write(bytes.getBytes(StandardCharsets.US_ASCII));
                 } catch (IOException cutOff) {
-                    // as it may be
+                    // The server may already have closed the connection.
                 }
             });
             return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
@@ -147,7 +147,7 @@ final class AbuseTest extends HttpTest {
     }
 
     @Test
-    void aRequestNamesOneHost() throws Exception {
+    void requiresExactlyOneHostHeader() throws Exception {
         serve();
         assertThat(status(raw("GET /page HTTP/1.1\r\nConnection: close\r\n\r\n")))
                 .isEqualTo("400");
@@ -156,7 +156,7 @@ final class AbuseTest extends HttpTest {
     }
 
     @Test
-    void aRedirectLeadsToThePlainPath() throws Exception {
+    void redirectsToNormalizedPath() throws Exception {
         serve();
         assertThat(raw("GET /a/../page?q=1 HTTP/1.1\r\n" + CLOSE)).contains("\r\nLocation: /page?q=1\r\n");
         assertThat(raw("GET /%0d%0aX:%20y/./a HTTP/1.1\r\n" + CLOSE))
@@ -166,7 +166,7 @@ final class AbuseTest extends HttpTest {
     }
 
     @Test
-    void aSlowHeadIsNotWaitedFor() throws Exception {
+    void timesOutSlowHeaders() throws Exception {
         config.put("header-timeout", "100ms");
         serve();
         try (Socket socket = connect()) {
@@ -179,7 +179,7 @@ final class AbuseTest extends HttpTest {
     }
 
     @Test
-    void aSlowBodyIsNotWaitedFor() throws Exception {
+    void timesOutSlowBody() throws Exception {
         config.put("body-timeout", "100ms");
         serve();
         assertThat(status(raw("POST /v3/kv/range HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\n{")))
@@ -194,7 +194,7 @@ final class AbuseTest extends HttpTest {
     }
 
     @Test
-    void requestsThatComeTogetherAreAnsweredInOrder() throws Exception {
+    void respondsToPipelinedRequestsInOrder() throws Exception {
         serve();
         String range = "POST /v3/kv/range HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n{}";
         String answers =
@@ -205,7 +205,7 @@ final class AbuseTest extends HttpTest {
     }
 
     @Test
-    void anAnswerAheadOfTheBodyDoesNotDisturbTheNextRequest() throws Exception {
+    void earlyResponseDoesNotAffectNextRequest() throws Exception {
         serve();
         String refused =
                 "POST /none HTTP/1.1\r\nHost: x\r\nContent-Length: 30\r\n\r\nGET /page HTTP/1.1\r\nHost: x\r\n\r\n";
@@ -215,7 +215,7 @@ final class AbuseTest extends HttpTest {
     }
 
     @Test
-    void aClientMayAskBeforeItSendsItsBody() throws Exception {
+    void supportsExpectContinue() throws Exception {
         serve();
         HttpResponse<String> answer = client.send(
                 request("/v3/kv/range")
@@ -240,7 +240,7 @@ final class AbuseTest extends HttpTest {
     }
 
     @Test
-    void aStopLetsTheRequestUnderWayFinish() throws Exception {
+    void finishesActiveRequestOnShutdown() throws Exception {
         CountDownLatch asked = new CountDownLatch(1);
         CountDownLatch stopping = new CountDownLatch(1);
         api.unary("/etcdserverpb.KV/Range", (call, request) -> {

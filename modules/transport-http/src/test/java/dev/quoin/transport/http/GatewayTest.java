@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Calls with one answer, as JSON. */
+/** Tests unary calls in JSON. */
 final class GatewayTest extends HttpTest {
     private static final String RANGE = "/etcdserverpb.KV/Range";
 
@@ -46,7 +46,7 @@ final class GatewayTest extends HttpTest {
     }
 
     @Test
-    void anAnswerLeavesZerosOutAndPutsLargeNumbersInQuotes() throws Exception {
+    void responseOmitsDefaultsAndQuotes64BitNumbers() throws Exception {
         serveRange(RangeResponse.newBuilder()
                 .setHeader(ResponseHeader.newBuilder().setClusterId(-1).setRevision(7))
                 .addKvs(KeyValue.newBuilder()
@@ -71,7 +71,7 @@ final class GatewayTest extends HttpTest {
                 "{'limit':5.0}",
                 "{'limit':'0.5e1','rangeEnd':null}"
             })
-    void numbersMayStandInQuotesAndUnknownFieldsAreSkipped(String json) throws Exception {
+    void acceptsQuotedNumbersAndSkipsUnknownFields(String json) throws Exception {
         serveRange(RangeResponse.getDefaultInstance());
         assertThat(post("/v3/kv/range", json.replace('\'', '"')).statusCode()).isEqualTo(200);
         assertThat(asked).isEqualTo(RangeRequest.newBuilder().setLimit(5).build());
@@ -108,7 +108,7 @@ final class GatewayTest extends HttpTest {
                 "{'limit':1,'limit':2|unexpected EOF",
                 "{bad}|invalid JSON at line 1 column 3 path $."
             })
-    void whatDoesNotFitIsRefused(String json, String message) throws Exception {
+    void refusesInvalidRequestJson(String json, String message) throws Exception {
         serveRange(RangeResponse.getDefaultInstance());
         HttpResponse<String> answer = post("/v3/kv/range", json.replace('\'', '"'));
         assertThat(answer.statusCode()).isEqualTo(400);
@@ -175,7 +175,7 @@ final class GatewayTest extends HttpTest {
     }
 
     @Test
-    void aHandlerThatThrowsCostsItsCallOnly() throws Exception {
+    void handlerExceptionEndsOnlyItsCall() throws Exception {
         api.unary(RANGE, (call, request) -> {
             throw new IllegalStateException("broken");
         });
@@ -185,7 +185,7 @@ final class GatewayTest extends HttpTest {
     }
 
     @Test
-    void anAnswerMayComeFromAnyThread() throws Exception {
+    void acceptsResponseFromAnyThread() throws Exception {
         api.unary(
                 "/etcdserverpb.Maintenance/HashKV",
                 (call, request) -> Thread.ofPlatform()
@@ -196,7 +196,7 @@ final class GatewayTest extends HttpTest {
     }
 
     @Test
-    void methodsThatAreNotThereAreUnimplemented() throws Exception {
+    void reportsMissingMethodsAsUnimplemented() throws Exception {
         start();
         assertThat(post("/v3/kv/put", "{}").statusCode()).isEqualTo(501);
         assertThat(get("/v3/kv/put").statusCode()).isEqualTo(501);
@@ -206,7 +206,7 @@ final class GatewayTest extends HttpTest {
     }
 
     @Test
-    void withoutTheGatewayThereArePagesOnly() throws Exception {
+    void servesOnlyPagesIfGatewayIsDisabled() throws Exception {
         config.put("enable-grpc-gateway", "false");
         serveRange(RangeResponse.getDefaultInstance());
         assertThat(post("/v3/kv/range", "{}").statusCode()).isEqualTo(404);

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 
-/** A server that speaks HTTP alone, and clients of it. */
+/** The base class of tests with an HTTP-only server and its clients. */
 abstract class HttpTest {
     static final TransportLimits LIMITS =
             new TransportLimits(1 << 20, 1000, Duration.ofSeconds(5), Duration.ofHours(2), Duration.ofSeconds(20));
@@ -39,7 +39,7 @@ abstract class HttpTest {
     private ClientTransport transport;
     private InetSocketAddress address;
 
-    /** Takes a request's token for the name of its user. */
+    /** Uses a request's token as the user name. */
     static final class ByToken implements Authenticator {
         @Override
         public Optional<TlsMaterial> tls(Listener listener) {
@@ -56,7 +56,7 @@ abstract class HttpTest {
         public void close() {}
     }
 
-    /** Starts it; to be done once the methods are there. */
+    /** Starts the server. Register the methods first. */
     void start() {
         HttpTransportProvider provider = new HttpTransportProvider();
         Pages pages = path -> path.equals("/page") ? (request, answer) -> answer.accept(Page.text("a page")) : null;
@@ -103,7 +103,7 @@ abstract class HttpTest {
         return socket;
     }
 
-    /** Sends bytes on a connection of their own, and reads until the server closes it. */
+    /** Sends bytes on a new connection, and reads until the server closes it. */
     String raw(String bytes) throws IOException {
         try (Socket socket = connect()) {
             socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));

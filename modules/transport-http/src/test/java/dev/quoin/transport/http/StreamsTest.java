@@ -36,7 +36,7 @@ final class StreamsTest extends HttpTest {
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final CompletableFuture<Call> opened = new CompletableFuture<>();
 
-    /** Answers each request with its number, and ends when the client has. */
+    /** Responds to each request with its number, and ends the call after the client half-closes. */
     private final class Echo implements CallListener {
         private final Call call;
 
@@ -124,7 +124,7 @@ final class StreamsTest extends HttpTest {
     }
 
     @Test
-    void aRequestThatIsNoneIsRefused() throws Exception {
+    void refusesMalformedRequest() throws Exception {
         serveKeepAlive();
         HttpResponse<String> answer = post("/v3/lease/keepalive", "zzz");
         assertThat(answer.statusCode()).isEqualTo(400);
@@ -135,7 +135,7 @@ final class StreamsTest extends HttpTest {
     }
 
     @Test
-    void responsesComeWhileTheRequestGoesOn() throws Exception {
+    void sendsResponsesBeforeRequestEnds() throws Exception {
         serveKeepAlive();
         try (Socket socket = connect()) {
             socket.getOutputStream().write("""
@@ -160,7 +160,7 @@ final class StreamsTest extends HttpTest {
     }
 
     @Test
-    void aClientThatDoesNotReadIsWaitedFor() throws Exception {
+    void appliesBackpressureIfClientDoesNotRead() throws Exception {
         CompletableFuture<Call> call = new CompletableFuture<>();
         api.streaming(SNAPSHOT, MethodKind.SERVER_STREAM, opening -> {
             call.complete(opening);
@@ -210,7 +210,7 @@ final class StreamsTest extends HttpTest {
     }
 
     @Test
-    void aWebSocketThatIsCutCancelsItsCall() throws Exception {
+    void cancelsCallIfWebSocketDisconnects() throws Exception {
         serveKeepAlive();
         WebSocket socket = client.newWebSocketBuilder()
                 .buildAsync(

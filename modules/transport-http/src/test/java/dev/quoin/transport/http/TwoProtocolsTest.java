@@ -64,7 +64,7 @@ final class TwoProtocolsTest {
     private X509Certificate certificate;
     private PrivateKey key;
 
-    /** Shows the one certificate there is. */
+    /** Presents a fixed certificate. */
     private final class Certified implements Authenticator {
         @Override
         public Optional<TlsMaterial> tls(Listener listener) {
@@ -212,7 +212,7 @@ final class TwoProtocolsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void bothAnswerOnOnePort(boolean tls) throws Exception {
+    void servesBothProtocolsOnOnePort(boolean tls) throws Exception {
         InetSocketAddress address = start(tls, new GrpcClientTransportProvider(), new HttpTransportProvider());
         HttpResponse<String> json = range(address, tls);
         assertThat(json.body()).isEqualTo("{\"count\":\"5\"}");
@@ -224,7 +224,7 @@ final class TwoProtocolsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void gRpcAnswersWithoutHttp(boolean tls) throws Exception {
+    void servesGrpcWithoutHttp(boolean tls) throws Exception {
         InetSocketAddress address = start(tls, new GrpcClientTransportProvider());
         assertThat(call(address, tls)).isEqualTo(ANSWER);
         if (!tls) {
@@ -236,7 +236,7 @@ final class TwoProtocolsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void httpAnswersWithoutGrpc(boolean tls) throws Exception {
+    void servesHttpWithoutGrpc(boolean tls) throws Exception {
         InetSocketAddress address = start(tls, new HttpTransportProvider());
         assertThat(range(address, tls).body()).isEqualTo("{\"count\":\"5\"}");
         assertThatThrownBy(() -> call(address, tls)).isInstanceOf(StatusRuntimeException.class);
@@ -244,7 +244,7 @@ final class TwoProtocolsTest {
     }
 
     @Test
-    void otherBytesAreToldWhatIsSpokenHere() throws Exception {
+    void reportsSupportedProtocolsForUnknownInput() throws Exception {
         InetSocketAddress address = start(false, new GrpcClientTransportProvider(), new HttpTransportProvider());
         try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
             socket.setSoTimeout(60_000);

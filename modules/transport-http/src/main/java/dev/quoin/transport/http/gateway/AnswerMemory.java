@@ -3,17 +3,21 @@ package dev.quoin.transport.http.gateway;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What all large answers may take up while they are made into JSON, which costs several times their size in the heap.
- * Safe for use by any thread.
+ * The memory budget for large responses during conversion to JSON, which takes several times their size on the heap.
+ * Thread-safe.
  */
 public final class AnswerMemory {
-    /** Smaller answers are not counted. */
+    /** Smaller responses are not counted. */
     private static final long SMALL = 64 << 10;
 
     private final long most;
     private final AtomicLong taken = new AtomicLong();
 
-    /** @param most bytes of encoded messages */
+    /**
+     * Creates a budget.
+     *
+     * @param most the limit in bytes of encoded messages
+     */
     public AnswerMemory(long most) {
         this.most = most;
     }
@@ -22,12 +26,12 @@ public final class AnswerMemory {
         return new Share();
     }
 
-    /** What one answer takes. */
+    /** The usage of one response. */
     final class Share {
         private long mine;
         private boolean over;
 
-        /** Takes so many bytes in all; false when that is too much for all together. */
+        /** Raises the usage to this many bytes in total. Returns false if the budget is exceeded. */
         synchronized boolean take(long bytes) {
             if (over || bytes <= Math.max(mine, SMALL)) {
                 return true;
@@ -37,7 +41,7 @@ public final class AnswerMemory {
             return taken.addAndGet(more) <= most;
         }
 
-        /** Gives all back, for good. */
+        /** Releases the usage permanently. */
         synchronized void end() {
             over = true;
             taken.addAndGet(-mine);

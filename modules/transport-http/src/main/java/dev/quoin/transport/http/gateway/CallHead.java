@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the head of a request says of its call.
+ * The properties of a call that come from its request line and headers.
  *
- * @param held what the unfinished request takes up
- * @param maxMessageBytes the largest request message, as it is without JSON
- * @param deadlineNanos on the monotonic clock; {@link Long#MAX_VALUE} without one
+ * @param held the memory share of the incomplete request
+ * @param maxMessageBytes the maximum size of a request message in protobuf encoding
+ * @param deadlineNanos the deadline on the monotonic clock, or {@link Long#MAX_VALUE} if there is none
  */
 record CallHead(
         Exchange exchange,
@@ -30,7 +30,11 @@ record CallHead(
     private static final String METADATA = "grpc-metadata-";
     private static final int MOST_DIGITS = 8;
 
-    /** @throws IllegalArgumentException for a time limit that is none */
+    /**
+     * Reads the properties of a call.
+     *
+     * @throws IllegalArgumentException if the timeout header is malformed
+     */
     static CallHead of(Exchange exchange, EtcdMethods method, ClientTransportContext context, HeldMemory.Share held) {
         return new CallHead(
                 exchange,
@@ -41,7 +45,7 @@ record CallHead(
                 deadline(exchange.header("grpc-timeout")));
     }
 
-    /** Why a message of this size is refused, or null. */
+    /** Returns the reason for refusing a message of this size, or null. */
     @Nullable
     String checkSize(int bytes) {
         return bytes <= maxMessageBytes
@@ -50,8 +54,8 @@ record CallHead(
     }
 
     /**
-     * A header of the call: what the gateway's clients put behind a prefix, or else a plain one. Every call has the one
-     * by which etcd's gateway makes itself known, so that no user is taken from the certificate of a connection.
+     * Returns a header of the call, preferring the form with the gateway's metadata prefix. Every call has the header
+     * that identifies etcd's gateway, so that the user is never taken from the connection's certificate.
      */
     @Nullable
     String header(String name) {
@@ -68,7 +72,7 @@ record CallHead(
         return identity(exchange, authenticator);
     }
 
-    /** Who asks: by token, or by the connection's certificate. */
+    /** Identifies the caller by token or by the connection's certificate. */
     static Identity identity(Exchange exchange, Authenticator authenticator) {
         String token = header(exchange, "token");
         if (token == null) {
@@ -88,7 +92,7 @@ record CallHead(
             throw new IllegalArgumentException("invalid grpc-timeout: " + timeout);
         }
         long nanos = unit.toNanos(Long.parseLong(timeout.substring(0, last)));
-        // Beyond half the clock's range differences would change their sign.
+        // Beyond half of the clock's range, time differences would overflow.
         return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : System.nanoTime() + nanos;
     }
 

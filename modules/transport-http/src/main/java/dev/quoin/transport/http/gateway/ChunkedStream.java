@@ -13,8 +13,8 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFuture;
 
 /**
- * A stream in one HTTP exchange: requests are objects in the body, one after the other; each response is a line. On the
- * event loop only.
+ * A stream in one HTTP exchange: the request body is a sequence of JSON objects, and each response is one line. Event
+ * loop only.
  */
 final class ChunkedStream implements RequestBody, StreamSink {
     private final Exchange exchange;

@@ -4,7 +4,7 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.transport.http.json.ResponseJson;
 import dev.quoin.transport.http.wire.Exchange;
 
-/** Failures as the gateway tells them: {@code {"code":5,"message":"..."}}. */
+/** Formats errors as etcd's gateway does: {@code {"code":5,"message":"..."}}. */
 final class ErrorJson {
     private ErrorJson() {}
 
@@ -13,7 +13,7 @@ final class ErrorJson {
         return "{\"code\":" + code.ordinal() + text + "}";
     }
 
-    /** Answers a request with a failure. */
+    /** Sends an error response. */
     static void answer(Exchange exchange, StatusCode code, String message) {
         if (code == StatusCode.UNAUTHENTICATED) {
             exchange.addHeader("WWW-Authenticate", message.replaceAll("[^ -~]", "?"));

@@ -20,10 +20,10 @@ public final class Gateway {
     private final AnswerMemory answers;
 
     /**
-     * Offers the methods of a context.
+     * Creates a gateway to the methods of a context.
      *
-     * @param memory for unfinished requests
-     * @param answers for large answers
+     * @param memory the budget for incomplete requests
+     * @param answers the budget for large responses
      */
     public Gateway(ClientTransportContext context, HeldMemory memory, AnswerMemory answers) {
         this.context = context;
@@ -31,17 +31,17 @@ public final class Gateway {
         this.answers = answers;
     }
 
-    /** The largest body of a request: bytes are a third longer in base64, and names take room too. */
+    /** Returns the maximum request body size, which allows for the 33% overhead of base64 and for field names. */
     int maxBodyBytes() {
         return (int) Math.min(context.limits().maxMessageBytes() * 2L + (64 << 10), Integer.MAX_VALUE);
     }
 
-    /** Who makes a request that is not for the API. */
+    /** Identifies the sender of a non-API request. */
     public static Identity identity(Exchange exchange, Authenticator authenticator) {
         return CallHead.identity(exchange, authenticator);
     }
 
-    /** Takes up a request. */
+    /** Starts handling a request. */
     public RequestBody begin(Exchange exchange, String path) {
         EtcdMethods route = Routes.find(path);
         if (route == null) {

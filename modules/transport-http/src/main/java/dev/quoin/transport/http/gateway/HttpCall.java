@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What all calls of the gateway have in common: who asks what until when. */
+/** The base class of gateway calls: holds the caller, method and deadline. */
 abstract class HttpCall implements Call {
     private static final Logger LOG = LoggerFactory.getLogger(HttpCall.class);
 
-    /** A larger response would keep the event loop from its other connections for more than a few milliseconds. */
+    /** Converting a larger response would block the event loop for more than a few milliseconds. */
     private static final int MAX_CONVERTED_ON_LOOP = 64 << 10;
 
     private final CallHead head;
@@ -37,7 +37,7 @@ abstract class HttpCall implements Call {
         loop = head.exchange().connection().loop();
     }
 
-    /** Ends the call for a reason that is not its handler's; on the event loop. */
+    /** Ends the call for a reason outside its handler. Event loop only. */
     abstract void endFromOutside(StatusCode code, String message);
 
     final void watchDeadline() {
@@ -49,12 +49,12 @@ abstract class HttpCall implements Call {
         }
     }
 
-    /** The request is no longer held. */
+    /** Releases the request's memory share. */
     void dropRequest() {
         head.held().hold(0);
     }
 
-    /** The call is over. */
+    /** Releases the request's memory share and cancels the deadline. */
     final void release() {
         dropRequest();
         if (watched != null) {
@@ -66,7 +66,7 @@ abstract class HttpCall implements Call {
         cancelled = true;
     }
 
-    /** The handler's own code failed. */
+    /** Ends the call after its handler has thrown. */
     final void handlerFailed(Throwable cause) {
         LOG.error("the handler of {} failed", method(), cause);
         endFromOutside(StatusCode.INTERNAL, "internal error: " + cause);

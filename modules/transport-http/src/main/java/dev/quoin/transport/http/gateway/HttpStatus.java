@@ -2,7 +2,7 @@ package dev.quoin.transport.http.gateway;
 
 import dev.quoin.api.transport.StatusCode;
 
-/** The HTTP status that etcd's gateway has for a code of the API. */
+/** Maps API status codes to HTTP statuses, as etcd's gateway does. */
 final class HttpStatus {
     private HttpStatus() {}
 

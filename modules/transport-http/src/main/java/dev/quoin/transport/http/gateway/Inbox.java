@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests of a stream that its handler has not asked for yet. While there are many, nothing more is read. On the event
- * loop only.
+ * Queues the requests of a stream until its handler asks for them. Reading pauses while the queue is long. Event loop
+ * only.
  */
 final class Inbox {
     private static final int MANY_BYTES = 256 << 10;
@@ -48,12 +48,12 @@ final class Inbox {
         return bytes > MANY_BYTES || requests.size() > MANY;
     }
 
-    /** No request follows. */
+    /** Records that no more requests follow. */
     void end() {
         ended = true;
     }
 
-    /** True once, when all requests were taken and none follows. */
+    /** Returns true exactly once, after the last request has been taken. */
     boolean isEnding() {
         boolean ending = ended && requests.isEmpty() && !endTold;
         endTold |= ending;

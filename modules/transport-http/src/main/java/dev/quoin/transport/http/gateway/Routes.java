@@ -18,7 +18,7 @@ final class Routes {
 
     private Routes() {}
 
-    /** The method behind a path, or null. */
+    /** Returns the method for a path, or null. */
     static @Nullable EtcdMethods find(String path) {
         return METHODS.get(path);
     }
@@ -35,7 +35,7 @@ final class Routes {
         add("lease/revoke", EtcdMethods.LEASE_REVOKE);
         add("lease/timetolive", EtcdMethods.LEASE_TIME_TO_LIVE);
         add("lease/leases", EtcdMethods.LEASE_LEASES);
-        // Where these three were at first.
+        // The legacy paths of these three methods.
         add("kv/lease/revoke", EtcdMethods.LEASE_REVOKE);
         add("kv/lease/timetolive", EtcdMethods.LEASE_TIME_TO_LIVE);
         add("kv/lease/leases", EtcdMethods.LEASE_LEASES);

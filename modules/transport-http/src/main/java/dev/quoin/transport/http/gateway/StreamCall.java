@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call with a stream of responses. Responses and the end may come from any thread, by one at a time; the rest lives
- * on the event loop.
+ * A call with a stream of responses. Any thread may send responses or close the call, but only one at a time.
+ * Everything else runs on the event loop.
  */
 final class StreamCall extends HttpCall implements Runnable {
-    /** So much of what was sent may be under way before the call is no longer ready. */
+    /** The number of bytes in flight at which the call stops being ready. */
     private static final long HIGH_BYTES = 256 << 10;
 
     private final StreamSink sink;
@@ -33,7 +33,7 @@ final class StreamCall extends HttpCall implements Runnable {
 
     private boolean over;
 
-    /** The end of a call, behind its last response. */
+    /** The final status, queued after the last response. */
     private record End(StatusCode code, String message) {}
 
     StreamCall(CallHead head, StreamSink sink) {
@@ -55,7 +55,7 @@ final class StreamCall extends HttpCall implements Runnable {
 
     // ---- requests; on the event loop
 
-    /** The client has sent a request. */
+    /** Queues a request from the client. */
     void received(Message request) {
         String wrong = head().checkSize(request.getSerializedSize());
         if (wrong != null) {
@@ -66,20 +66,20 @@ final class StreamCall extends HttpCall implements Runnable {
         }
     }
 
-    /** So many bytes of a request have come that is not complete. */
+    /** Counts the buffered bytes of an incomplete request. */
     void hold(int bytes) {
         if (!over && !head().held().hold(bytes)) {
             endFromOutside(StatusCode.RESOURCE_EXHAUSTED, CallHead.TOO_MUCH_HELD);
         }
     }
 
-    /** The client will send no more. */
+    /** Called when the client has finished sending. */
     void halfClosed() {
         inbox.end();
         run();
     }
 
-    /** The connection was lost. */
+    /** Called if the connection is lost. */
     void broken() {
         if (!over) {
             leave();
@@ -94,7 +94,7 @@ final class StreamCall extends HttpCall implements Runnable {
         }
     }
 
-    /** Ends the call for its handler, unless the handler has ended it. */
+    /** Cancels the call, and notifies the handler unless it has already closed the call. */
     private void leave() {
         over = true;
         setCancelled();
@@ -105,7 +105,7 @@ final class StreamCall extends HttpCall implements Runnable {
         }
     }
 
-    // ---- what other threads have; all work of the loop is in run, which is never entered twice
+    // ---- handoff from other threads; all event loop work happens in run, which is never reentered
 
     @Override
     public void run() {
@@ -171,14 +171,14 @@ final class StreamCall extends HttpCall implements Runnable {
         run();
     }
 
-    /** A response has left. */
+    /** Called after a response has been written. */
     private void left(int size) {
         if (underWay.addAndGet(-size) < HIGH_BYTES / 2 && full) {
             queue().execute(this);
         }
     }
 
-    // ---- what the handler does, on any thread
+    // ---- API for handlers; any thread
 
     @Override
     public void send(ByteBuffer message) {

@@ -18,11 +18,11 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request, one answer. Messages and the end may come from any thread, by one at a time; the rest lives on the event
- * loop.
+ * A call with one request and one response. Any thread may send the response or close the call, but only one at a time.
+ * Everything else runs on the event loop.
  */
 final class UnaryCall extends HttpCall implements RequestBody, Runnable {
-    /** A larger body is not made into a text as a whole. */
+    /** A larger body is parsed incrementally instead of being decoded into one string. */
     private static final int SMALL = 8 << 10;
 
     private final Exchange exchange;
@@ -30,7 +30,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
     private final int maxBytes;
     private final AnswerMemory.Share memory;
     private long allocated;
-    /** Outside of the heap: large bodies that grow there make the collector work, for whoever sends them. */
+    /** The request body. It is off-heap so that clients cannot cause garbage collection load with large bodies. */
     private @Nullable ByteBuf body;
 
     private boolean over;
@@ -38,7 +38,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
     /** True while the response is converted. Its memory then stays counted, even if the client goes away. */
     private boolean converting;
 
-    // Of whoever answers, until the answer is handed to the loop.
+    // Owned by the responding thread until the response is handed to the event loop.
     private @Nullable ByteBuffer response;
     private StatusCode code = StatusCode.OK;
     private String text = "";
@@ -139,7 +139,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
 
     @Override
     void endFromOutside(StatusCode outer, String message) {
-        // Also after the client has gone: a conversion that fails ends here.
+        // Release the memory even if the client has disconnected, because a failed conversion ends here.
         memory.end();
         if (!over) {
             over = true;
@@ -149,7 +149,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
         }
     }
 
-    // ---- the answer
+    // ---- the response
 
     @Override
     public ByteBuffer allocate(int size) {
@@ -192,7 +192,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
         }
     }
 
-    /** Sends the answer; on the event loop. */
+    /** Sends the response. Runs on the event loop. */
     @Override
     public void run() {
         if (over) {
@@ -228,7 +228,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
         return !answered && !isCancelled();
     }
 
-    /** There is one message, which comes by itself. */
+    /** Does nothing: the single request message is delivered automatically. */
     @Override
     public void request(int messages) {}
 }

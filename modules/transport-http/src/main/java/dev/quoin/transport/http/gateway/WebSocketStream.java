@@ -26,7 +26,10 @@ import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** A stream over WebSocket: requests are objects in messages, each response is a message. On the event loop only. */
+/**
+ * A stream over WebSocket: requests are JSON objects within messages, and each response is one message. Event loop
+ * only.
+ */
 final class WebSocketStream extends SimpleChannelInboundHandler<WebSocketFrame> implements StreamSink {
     private static final String PROTOCOL = "Bearer";
 
@@ -43,13 +46,14 @@ final class WebSocketStream extends SimpleChannelInboundHandler<WebSocketFrame> 
         call = new StreamCall(head, this);
     }
 
-    /** Whether a request asks for WebSocket. */
+    /** Returns true if the request asks for a WebSocket upgrade. */
     static boolean isAskedFor(Exchange exchange) {
         return exchange.method().equals("GET") && "websocket".equalsIgnoreCase(exchange.header("upgrade"));
     }
 
     /**
-     * The token of a browser's client, which can set no header but this: {@code Sec-WebSocket-Protocol: Bearer, TOKEN}.
+     * Returns the token from {@code Sec-WebSocket-Protocol: Bearer, TOKEN}, the only header that a browser client can
+     * set, or null.
      */
     static @Nullable String token(Exchange exchange) {
         String protocols = exchange.header("sec-websocket-protocol");

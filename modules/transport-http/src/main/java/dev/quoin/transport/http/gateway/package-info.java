@@ -1,4 +1,4 @@
-/** The API as JSON, in the form of etcd's gateway: routes, calls with one answer, calls with streams, and WebSocket. */
+/** The JSON API, compatible with etcd's gateway: routes, unary calls, streaming calls and WebSocket. */
 @NullMarked
 package dev.quoin.transport.http.gateway;
 

@@ -7,16 +7,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The fields of messages by both names that JSON may have for them: the one in the protocol's files, and the same in
- * camel case.
- */
+/** Looks up message fields by either of their JSON names: the name in the proto file, or its camel-case form. */
 final class FieldNames {
     private static final Map<Descriptor, Map<String, FieldDescriptor>> FIELDS = new ConcurrentHashMap<>();
 
     private FieldNames() {}
 
-    /** The field with this name, or null. */
+    /** Returns the field with this name, or null. */
     static @Nullable FieldDescriptor find(Descriptor message, String name) {
         return FIELDS.computeIfAbsent(message, FieldNames::read).get(name);
     }

@@ -11,11 +11,11 @@ import java.io.Reader;
 import java.io.StringReader;
 
 /**
- * Reads requests. Strict where protobuf's own library for Java is lenient: no unquoted names, no booleans in quotes, as
- * in etcd's gateway. What the message does not know, fields and names of enumerations, is skipped.
+ * Parses requests. Like etcd's gateway, and unlike protobuf's Java library, it rejects unquoted names and quoted
+ * booleans. Unknown fields and unknown enum names are skipped.
  */
 public final class RequestJson {
-    /** As deep as protobuf itself reads messages. */
+    /** Matches protobuf's own recursion limit. */
     private static final int MAX_DEPTH = 100;
 
     private final JsonReader reader;
@@ -27,17 +27,16 @@ public final class RequestJson {
     }
 
     /**
-     * Reads the first value in a text as a message; what follows it is not looked at. A text without a value is an
-     * empty message.
+     * Parses the first JSON value as a message and ignores the rest. Blank input yields an empty message.
      *
-     * @param prototype tells which message
-     * @throws JsonException for anything else than an object that fits
+     * @param prototype determines the message type
+     * @throws JsonException if the value is not an object that matches the type
      */
     public static Message read(String json, Message prototype) throws JsonException {
         return read(new StringReader(json), prototype);
     }
 
-    /** The same for a text that is made while it is read, and no further than it is good. */
+    /** Parses a message from a reader, and stops reading at the first error. */
     public static Message read(Reader json, Message prototype) throws JsonException {
         Message.Builder message = prototype.newBuilderForType();
         RequestJson request = new RequestJson(json);
@@ -61,7 +60,7 @@ public final class RequestJson {
         }
     }
 
-    /** The library advises programmers to be lenient, and goes on with the address of a page for them. */
+    /** Shortens a Gson error message, removing its advice to be lenient and its troubleshooting URL. */
     private static String plain(String text) {
         String line = text.lines().findFirst().orElse("");
         int place = line.indexOf(" at line ");
@@ -140,7 +139,7 @@ public final class RequestJson {
         return ScalarJson.read(field, name, token, text);
     }
 
-    /** The next token as it stands, for messages. */
+    /** Returns the text of the next token, for error messages. */
     private String raw() throws IOException {
         return switch (reader.peek()) {
             case BEGIN_OBJECT -> "{";

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes responses: names as in the protocol's files, bytes as base64, 64-bit numbers in quotes, enumerations by name.
- * Fields that have their default value are left out.
+ * Serializes responses with proto field names, bytes as base64, quoted 64-bit numbers and enums by name. Fields with
+ * default values are omitted.
  */
 public final class ResponseJson {
     private final JsonWriter writer;
@@ -23,7 +23,7 @@ public final class ResponseJson {
         writer = new JsonWriter(text);
     }
 
-    /** A message on one line. */
+    /** Returns a message as one line of JSON. */
     public static String write(Message message) {
         StringWriter text = new StringWriter();
         try {
@@ -34,7 +34,7 @@ public final class ResponseJson {
         return text.toString();
     }
 
-    /** A text in quotes. */
+    /** Returns a text as a JSON string literal. */
     public static String quoted(String text) {
         StringWriter quoted = new StringWriter();
         try {

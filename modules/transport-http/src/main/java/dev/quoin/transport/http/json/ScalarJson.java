@@ -9,12 +9,9 @@ import java.math.BigInteger;
 import java.util.Base64;
 import java.util.Locale;
 
-/**
- * Single values of requests. Numbers may stand in quotes, which 64-bit ones need in languages without integers of that
- * size.
- */
+/** Parses scalar values of requests. Numbers may be quoted, which languages without 64-bit integers need. */
 final class ScalarJson {
-    /** Stands for a name that the enumeration does not know. */
+    /** The result for an unknown enum name. */
     static final Object UNKNOWN = new Object();
 
     private static final int LONGEST_NUMBER = 64;
@@ -22,7 +19,7 @@ final class ScalarJson {
 
     private ScalarJson() {}
 
-    /** The value for a field, or {@link #UNKNOWN}. */
+    /** Returns the value for a field, or {@link #UNKNOWN}. */
     static Object read(FieldDescriptor field, String name, JsonToken token, String text) throws JsonException {
         try {
             return switch (field.getJavaType()) {
@@ -41,7 +38,7 @@ final class ScalarJson {
         }
     }
 
-    /** The failure for a value that does not fit. */
+    /** Returns the exception for a value that does not match its field. */
     static JsonException invalid(FieldDescriptor field, String name, String raw) {
         String type = field.getType().name().toLowerCase(Locale.ROOT);
         return new JsonException("proto: invalid value for " + type + " field " + name + ": " + raw);
@@ -57,7 +54,7 @@ final class ScalarJson {
         return text;
     }
 
-    /** Both alphabets, with and without padding. Line breaks are passed over, as Go's decoder does. */
+    /** Decodes base64 in either alphabet, with or without padding. Ignores line breaks, as Go's decoder does. */
     private static ByteString bytes(String text) {
         boolean url = text.indexOf('-') >= 0 || text.indexOf('_') >= 0;
         boolean folded = text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Parts a stream of JSON objects, which arrives in pieces that end anywhere. For one thread. */
+/** Splits a stream of JSON objects that arrives in arbitrary chunks. Not thread-safe. */
 public final class ValueSplitter {
     private final int maxBytes;
     private final ByteArrayOutputStream value = new ByteArrayOutputStream();
@@ -12,26 +12,30 @@ public final class ValueSplitter {
     private boolean inString;
     private boolean escaped;
 
-    /** Takes objects. */
+    /** Receives JSON objects. */
     @FunctionalInterface
     public interface Taker {
         /**
-         * Takes an object.
+         * Receives one object.
          *
-         * @throws JsonException for one that does not fit
+         * @throws JsonException if the object is invalid
          */
         void take(String json) throws JsonException;
     }
 
-    /** @param maxBytes the largest object */
+    /**
+     * Creates a splitter.
+     *
+     * @param maxBytes the maximum size of an object
+     */
     public ValueSplitter(int maxBytes) {
         this.maxBytes = maxBytes;
     }
 
     /**
-     * Takes a piece, and hands on the objects that it completes.
+     * Consumes a chunk and delivers the objects that it completes.
      *
-     * @throws JsonException for something between objects, and for an object that is too large
+     * @throws JsonException if there is data between objects, or an object is too large
      */
     public void add(ByteBuf piece, Taker whole) throws JsonException {
         while (piece.isReadable()) {
@@ -47,12 +51,12 @@ public final class ValueSplitter {
         }
     }
 
-    /** Whether an object has begun and not ended. */
+    /** Returns true if an object is partly received. */
     public boolean isInside() {
         return depth > 0;
     }
 
-    /** Bytes of the object that has begun. */
+    /** Returns the size in bytes of the partly received object. */
     public int size() {
         return value.size();
     }

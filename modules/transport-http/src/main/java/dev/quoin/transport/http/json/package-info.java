@@ -1,4 +1,4 @@
-/** Messages as JSON, in the form of protobuf's JSON mapping that etcd's gateway has. */
+/** Converts messages to and from JSON, with the variant of protobuf's JSON mapping that etcd's gateway uses. */
 @NullMarked
 package dev.quoin.transport.http.json;
 

@@ -13,11 +13,11 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with the head of a request, as HTTP has it, in Go's words. */
+/** Validates the request line and headers, with Go's error responses. */
 final class BadRequests {
     private BadRequests() {}
 
-    /** The status for a bad head, or null for a good one. */
+    /** Returns the error status for an invalid request, or null for a valid one. */
     static @Nullable HttpResponseStatus find(HttpRequest request) {
         if (request.decoderResult().isFailure()) {
             return switch (request.decoderResult().cause()) {
@@ -35,7 +35,7 @@ final class BadRequests {
         return hostMissing || hosts > 1 ? HttpResponseStatus.BAD_REQUEST : null;
     }
 
-    /** The answer with which such a connection ends. */
+    /** Returns an error response that closes the connection. */
     static FullHttpResponse answer(HttpResponseStatus status) {
         byte[] text = status.toString().getBytes(StandardCharsets.UTF_8);
         DefaultFullHttpResponse response =

@@ -23,7 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One request and its answer. On the connection's event loop only. */
+/** One request and its response. Owned by the connection's event loop. */
 public final class Exchange {
     private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -43,55 +43,54 @@ public final class Exchange {
 
     // ---- the request
 
-    /** The method, in upper case. */
+    /** Returns the method in upper case. */
     public String method() {
         return request.method().name();
     }
 
-    /** What is asked for. */
+    /** Returns the request target. */
     public RequestTarget target() {
         return target;
     }
 
-    /** The first value of a header, or null. */
+    /** Returns the first value of a header, or null. */
     public @Nullable String header(String name) {
         return request.headers().get(name);
     }
 
-    /** The head of the request. */
+    /** Returns the request line and headers. */
     public HttpRequest request() {
         return request;
     }
 
-    /** The connection it came on. */
     public Connection connection() {
         return owner.connection();
     }
 
-    /** The connection's handler, for those who take the connection over. */
+    /** Returns the connection's handler, for callers that take over the connection. */
     public HttpConnection owner() {
         return owner;
     }
 
-    // ---- the answer
+    // ---- the response
 
-    /** A header of the answer, whichever it will be. */
+    /** Sets a header for the response, whether it is a success or an error. */
     public void addHeader(String name, String value) {
         common.put(name, value);
     }
 
-    /** Answers in plain text, with a line break behind it. */
+    /** Sends a plain text error response, followed by a line break. */
     public void refuse(int status, String text) {
         addHeader("X-Content-Type-Options", "nosniff");
         respond(status, TEXT, text + "\n");
     }
 
-    /** Answers in full. */
+    /** Sends a complete response. */
     public void respond(int status, @Nullable String contentType, String body) {
         respond(status, contentType, Unpooled.wrappedBuffer(body.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Answers in full; the buffer belongs to the exchange. */
+    /** Sends a complete response, and takes ownership of the buffer. */
     public void respond(int status, @Nullable String contentType, ByteBuf body) {
         if (begun) {
             body.release();
@@ -107,7 +106,7 @@ public final class Exchange {
         owner.answered(last);
     }
 
-    /** Runs a task once an answer in full has left, or never will. */
+    /** Runs a task after a complete response has been written, or has failed to be written. */
     public void whenSent(Runnable task) {
         if (last == null) {
             task.run();
@@ -116,7 +115,7 @@ public final class Exchange {
         }
     }
 
-    /** Begins an answer whose length is not known yet. */
+    /** Begins a response of unknown length. */
     public void begin(int status, String contentType) {
         if (begun) {
             return;
@@ -126,19 +125,19 @@ public final class Exchange {
         if (request.protocolVersion().isKeepAliveDefault()) {
             response.headers().set("Transfer-Encoding", HttpHeaderValues.CHUNKED);
         } else {
-            // Clients of HTTP/1.0 know the end of such an answer by the end of the connection.
+            // HTTP/1.0 has no chunked encoding, so closing the connection marks the end of the response.
             owner.closeAfterAnswer();
         }
         head(response, contentType);
         owner.channel().writeAndFlush(response);
     }
 
-    /** Sends a piece of an answer that has begun. */
+    /** Sends a chunk of a response that has begun. */
     public ChannelFuture write(ByteBuf piece) {
         return owner.channel().writeAndFlush(new DefaultHttpContent(piece));
     }
 
-    /** Ends an answer that has begun. */
+    /** Ends a response that has begun. */
     public void end() {
         if (!ended) {
             ended = true;
@@ -146,22 +145,22 @@ public final class Exchange {
         }
     }
 
-    /** Whether the answer has begun. */
+    /** Returns true if the response has begun. */
     public boolean hasBegun() {
         return begun;
     }
 
-    /** Whether the answer is complete. */
+    /** Returns true if the response is complete. */
     public boolean hasEnded() {
         return ended;
     }
 
-    /** Ends the connection with this answer. */
+    /** Closes the connection after this response. */
     public void closeAfterAnswer() {
         owner.closeAfterAnswer();
     }
 
-    /** Whether the connection can take more of the answer. */
+    /** Returns true if the connection can accept more output. */
     public boolean isWritable() {
         Channel channel = owner.channel();
         return channel.isActive() && channel.isWritable();

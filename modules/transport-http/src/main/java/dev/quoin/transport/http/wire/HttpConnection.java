@@ -23,16 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection: hands its requests on one at a time, in order, and cuts off a client that is too slow. What a client
- * sends ahead of the answer waits, and nothing more is read meanwhile.
+ * An HTTP/1.1 connection. Dispatches requests one at a time, in order, and disconnects slow clients. Pipelined requests
+ * wait for the current response, and reading pauses meanwhile.
  */
 public final class HttpConnection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
-    /** So much of a body is read although its request has been answered. */
+    /** The maximum number of body bytes to read and discard after the response has been sent. */
     private static final long MAX_DISCARDED = 256 << 10;
 
-    /** After so much of a request, others go first. */
+    /** The request size above which the connection is throttled. */
     private static final int LARGE = 64 << 10;
 
     private final Connection connection;
@@ -58,19 +58,17 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         timeout = new WaitTimeout(connection.channel());
     }
 
-    /** The connection. */
     public Connection connection() {
         return connection;
     }
 
-    /** The channel. */
     public Channel channel() {
         return connection.channel();
     }
 
-    // ---- time
+    // ---- timeouts
 
-    /** Bytes came: where nothing is under way, a request's head has begun. */
+    /** Counts input. Starts the header timeout if no request is active, and throttles large requests. */
     void bytesCame(int number) {
         if (exchange == null && !closing) {
             timeout.beginOnce("head", options.headerTimeout());
@@ -81,7 +79,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The next request may be a small one. */
+    /** Resets the size and stops throttling, because the next request may be small. */
     private void forgetSize() {
         size = 0;
         if (turnstile != null) {
@@ -103,7 +101,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         takeAhead();
     }
 
-    /** Takes what has come, as far as the request under way lets it. */
+    /** Processes queued input, stopping at the next request while one is active. */
     private void takeAhead() {
         if (taking) {
             return;
@@ -189,7 +187,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Answers what is no request of HTTP, and closes. */
+    /** Sends an error response for an invalid HTTP request, and closes the connection. */
     private void refuse(HttpResponseStatus status) {
         closing = true;
         bodyComplete = true;
@@ -199,10 +197,11 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         LastAnswer.closeAfter(channel().writeAndFlush(BadRequests.answer(status)), connection.loop());
     }
 
-    // ---- answers
+    // ---- responses
 
     /**
-     * Sends an answer in full. It waits for its turn if the client goes on sending, so that the connection has to end.
+     * Sends a complete response. It is throttled if the client is still sending a long body, which forces the
+     * connection to close.
      */
     ChannelFuture send(FullHttpResponse response) {
         if (bodyComplete || isRestShort()) {
@@ -213,12 +212,12 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         return sent;
     }
 
-    /** An answer is complete; what waits behind it is taken once it has left. */
+    /** Called when a response is complete. The next request is processed after the response has been written. */
     void answered(ChannelFuture written) {
         body = RequestBody.NONE;
         timeout.end();
         if (!bodyComplete) {
-            // The rest has to come before the next request can.
+            // The rest of the body must arrive before the next request can.
             timeout.begin("body", options.bodyTimeout());
             if (ahead.isEmpty()) {
                 channel().config().setAutoRead(true);
@@ -230,7 +229,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         });
     }
 
-    /** Goes on to the next request once the answer has left and the body has come. */
+    /** Advances to the next request once the response has been written and the body has been received. */
     private void next() {
         if (exchange == null || !answerLeft || !bodyComplete && !closing) {
             return;
@@ -257,8 +256,8 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Whether the answer that begins now is the connection's last. A long rest of a body that nobody wants is not
-     * waited for.
+     * Returns true if the connection closes after the current response. It does so instead of waiting for a long
+     * unwanted body.
      */
     boolean closesAfterAnswer() {
         closing |= draining || !bodyComplete && body.isBounded() && !isRestShort();
@@ -272,7 +271,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
                 && HttpUtil.getContentLength(current.request(), Long.MAX_VALUE) <= MAX_DISCARDED;
     }
 
-    /** Ends the connection with the request under way, or now. */
+    /** Closes the connection after the active request, or immediately if there is none. */
     void drain() {
         draining = true;
         if (exchange == null) {
@@ -280,7 +279,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Gives the connection to another handler: no request follows. */
+    /** Hands the connection to another handler. No more HTTP requests follow. */
     public void handOver() {
         handedOver = true;
         timeout.end();
@@ -289,7 +288,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         body = RequestBody.NONE;
     }
 
-    // ---- the channel's events
+    // ---- channel events
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
@@ -321,7 +320,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // A broken connection is a client's everyday end.
+        // Broken client connections are routine.
         LOG.debug("connection of {} broke", context.channel().remoteAddress(), cause);
         context.close();
     }

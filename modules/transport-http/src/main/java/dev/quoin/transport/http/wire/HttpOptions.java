@@ -12,15 +12,15 @@ import java.util.List;
 /**
  * The configuration of the HTTP transport.
  *
- * @param gateway whether the API is offered as JSON
- * @param cors origins whose pages may ask; {@code *} for all
- * @param hostWhitelist host names that requests in clear text may name; {@code *} for all
- * @param headerBytes the largest head of a request
- * @param headerTimeout for a request's head, from its first byte
- * @param bodyTimeout for a request's body, where it is read as a whole
- * @param idleTimeout for the next request on a connection
- * @param heldBytes of unfinished requests, for all connections together
- * @param answerBytes of answers that are made into JSON, for all connections together
+ * @param gateway whether to serve the JSON API
+ * @param cors the allowed origins; {@code *} for all
+ * @param hostWhitelist the host names allowed in plaintext requests; {@code *} for all
+ * @param headerBytes the maximum size of the request headers
+ * @param headerTimeout the timeout for the request headers, from their first byte
+ * @param bodyTimeout the timeout for a request body that is not streamed
+ * @param idleTimeout the timeout for the next request on a connection
+ * @param heldBytes the limit on incomplete requests, across all connections
+ * @param answerBytes the limit on responses being converted to JSON, across all connections
  */
 public record HttpOptions(
         boolean gateway,
@@ -42,7 +42,7 @@ public record HttpOptions(
     private static final String HELD_BYTES = "max-held-requests";
     private static final String ANSWER_BYTES = "max-large-responses";
 
-    /** Reads the values. */
+    /** Reads the options from configuration values. */
     public static HttpOptions of(ConfigValues values) {
         return new HttpOptions(
                 values.flag(GATEWAY),
@@ -56,7 +56,7 @@ public record HttpOptions(
                 values.number(ANSWER_BYTES));
     }
 
-    /** The keys. The first three are known to users of etcd by their bare names. */
+    /** Returns the specification of the configuration keys. The first three have no prefix, as in etcd. */
     public static ConfigSpec spec() {
         return ConfigSpec.builder()
                 .bare(GATEWAY, ConfigType.FLAG, "true", "Serve the API as JSON under /v3/.")

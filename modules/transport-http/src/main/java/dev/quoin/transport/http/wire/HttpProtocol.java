@@ -12,7 +12,7 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import java.util.List;
 
-/** HTTP/1.1: recognises it by the method at the beginning of a request. */
+/** The HTTP/1.1 protocol, detected by the method at the start of a request. */
 public final class HttpProtocol implements ConnectionProtocol {
     private static final List<String> METHODS =
             List.of("GET ", "HEAD ", "POST ", "PUT ", "DELETE ", "OPTIONS ", "PATCH ", "TRACE ", "CONNECT ");
@@ -20,7 +20,7 @@ public final class HttpProtocol implements ConnectionProtocol {
     private final HttpOptions options;
     private final RequestHandler handler;
 
-    /** Hands requests to the handler. */
+    /** Creates a protocol that passes requests to the handler. */
     public HttpProtocol(HttpOptions options, RequestHandler handler) {
         this.options = options;
         this.handler = handler;
@@ -82,7 +82,7 @@ public final class HttpProtocol implements ConnectionProtocol {
         }
     }
 
-    /** Notes that bytes come, before they are a request. */
+    /** Reports raw input before it is decoded into a request. */
     private static final class Arrival extends ChannelInboundHandlerAdapter {
         private final HttpConnection requests;
 

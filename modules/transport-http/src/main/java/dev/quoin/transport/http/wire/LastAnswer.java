@@ -13,13 +13,13 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends a connection whose client may still be sending. To close it with bytes unread would make the system reset it,
- * and the client would lose the answer. So the server stops sending, and drops what still comes until the client
- * closes, for a second at most. Of a client that sends without end it reads no more than {@link #MOST}.
+ * Performs a lingering close of a connection whose client may still be sending. Closing with unread input would make
+ * the kernel reset the connection, and the client would lose the response. The server therefore shuts down its output
+ * and discards input until the client closes, for at most 1 second and {@link #MOST} bytes.
  */
 final class LastAnswer extends ChannelInboundHandlerAdapter {
     private static final long PATIENCE_SECONDS = 1;
-    /** Bytes as they come from the network, so that nothing is spent on decrypting them. */
+    /** The limit in raw network bytes. Discarded input is not decrypted. */
     private static final long MOST = 4 << 20;
 
     private long dropped;
@@ -55,7 +55,7 @@ final class LastAnswer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Decoders that saw nothing would ask for more, and so undo the end of reading. */
+    /** Swallows the event, because decoders that received nothing would request another read and undo the pause. */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {}
 }

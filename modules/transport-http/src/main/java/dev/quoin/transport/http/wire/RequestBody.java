@@ -2,9 +2,9 @@ package dev.quoin.transport.http.wire;
 
 import io.netty.buffer.ByteBuf;
 
-/** Takes the body of a request. Called on the connection's event loop, one method at a time. */
+/** Receives the body of a request. Called on the connection's event loop, one method at a time. */
 public interface RequestBody {
-    /** Takes nothing, which ends the request all the same. */
+    /** Discards the body. The request still completes normally. */
     RequestBody NONE = new RequestBody() {
         @Override
         public void part(ByteBuf bytes) {}
@@ -16,21 +16,21 @@ public interface RequestBody {
         public void broken() {}
     };
 
-    /** The next bytes, valid during this call only. */
+    /** Receives the next bytes, which are valid only during this call. */
     void part(ByteBuf bytes);
 
-    /** The body is complete. */
+    /** Called when the body is complete. */
     void end();
 
-    /** The connection was lost, before or after the end of the body, and before the answer was sent. */
+    /** Called if the connection is lost before the response is sent, whether or not the body is complete. */
     void broken();
 
-    /** The connection can take more of the answer. */
+    /** Called when the connection can accept more output. */
     default void writable() {}
 
     /**
-     * Whether the body arrives as a whole and within a limited time, as opposed to one that goes on as long as the
-     * answer does.
+     * Returns true if the body must arrive completely within a timeout, or false if it is streamed for as long as the
+     * response lasts.
      */
     default boolean isBounded() {
         return true;

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The target of a request, decoded.
+ * The decoded target of a request.
  *
- * @param path without the query, with its percent signs decoded
- * @param rawQuery as it came, without the question mark; empty without one
+ * @param path the percent-decoded path, without the query
+ * @param rawQuery the query as received, without the question mark; empty if there is none
  * @param query the parameters
  */
 public record RequestTarget(String path, String rawQuery, Map<String, List<String>> query) {
     private static final int MAX_PARAMETERS = 128;
 
     /**
-     * Reads a target, which may be a whole URL too.
+     * Parses a target, which may also be an absolute URL.
      *
-     * @throws IllegalArgumentException for one that cannot be decoded
+     * @throws IllegalArgumentException if it cannot be decoded
      */
     public static RequestTarget of(String text) {
         String target = text;
@@ -34,7 +34,7 @@ public record RequestTarget(String path, String rawQuery, Map<String, List<Strin
         return new RequestTarget(decoder.path(), decoder.rawQuery(), decoder.parameters());
     }
 
-    /** The path without doubled slashes and without steps up or in place. It ends with a slash where this one does. */
+    /** Returns the path without repeated slashes or dot segments. A trailing slash is preserved. */
     public String cleanPath() {
         StringBuilder clean = new StringBuilder();
         for (String step : path.split("/")) {

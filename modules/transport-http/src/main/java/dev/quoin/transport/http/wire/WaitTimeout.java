@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a connection whose client keeps it waiting for too long. On the connection's event loop only. */
+/** Closes a connection if its client takes too long to send. Owned by the connection's event loop. */
 final class WaitTimeout {
     private final Channel channel;
     private String what = "";
@@ -18,21 +18,21 @@ final class WaitTimeout {
         this.channel = channel;
     }
 
-    /** Begins to wait for something, in place of what was waited for. */
+    /** Starts a timeout, replacing the current one. */
     void begin(String awaited, Duration limit) {
         end();
         what = awaited;
         timer = channel.eventLoop().schedule(this::lost, limit.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** Begins to wait for something, unless it is being waited for already. */
+    /** Starts a timeout unless the same one is already running. */
     void beginOnce(String awaited, Duration limit) {
         if (!what.equals(awaited)) {
             begin(awaited, limit);
         }
     }
 
-    /** Waits for nothing. */
+    /** Cancels the timeout. */
     void end() {
         what = "";
         if (timer != null) {
@@ -41,7 +41,7 @@ final class WaitTimeout {
         }
     }
 
-    /** A client that was about to say something is told; one that was silent is not. */
+    /** Closes the connection: silently if it was idle, and with status 408 if a request had begun. */
     private void lost() {
         if (what.equals("idle")) {
             channel.close();

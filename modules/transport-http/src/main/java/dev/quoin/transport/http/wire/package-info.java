@@ -1,4 +1,4 @@
-/** HTTP/1.1 on a connection: requests one after the other, their limits, and the answers. */
+/** HTTP/1.1 connections: sequential requests, their limits, and responses. */
 @NullMarked
 package dev.quoin.transport.http.wire;
 
