@@ -1,4 +1,4 @@
-/** The client API on grpc-java's own server. A plugin: it provides, and exports nothing. */
+/** The client API on the grpc-java server. A plugin that exports no packages. */
 module dev.quoin.transport.grpcjava {
     requires static org.jspecify;
     requires dev.quoin.api;

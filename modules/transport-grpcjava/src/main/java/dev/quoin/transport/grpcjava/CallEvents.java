@@ -5,7 +5,7 @@ import io.grpc.ServerCall;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What happens to a call, told to its handler. A handler that throws ends its own call and nothing else. */
+/** Delivers the events of a call to its handler. An exception from a handler ends only its own call. */
 abstract class CallEvents extends ServerCall.Listener<ByteBuffer> {
     private static final System.Logger LOG = System.getLogger(CallEvents.class.getName());
 
@@ -16,10 +16,10 @@ abstract class CallEvents extends ServerCall.Listener<ByteBuffer> {
         this.call = call;
     }
 
-    /** The client may ask now. */
+    /** Starts the call, so that requests can be received. */
     abstract void begin();
 
-    /** The handler hears that its call is over. */
+    /** Notifies the handler that its call was canceled. */
     abstract void told();
 
     final void guard(Runnable handler) {
@@ -31,7 +31,7 @@ abstract class CallEvents extends ServerCall.Listener<ByteBuffer> {
         }
     }
 
-    /** Keeps the one request there is to be; a second one ends the call. */
+    /** Stores the single expected request. A second one ends the call. */
     final void keep(ByteBuffer message) {
         if (single != null) {
             malformed("more than one request");
@@ -40,7 +40,7 @@ abstract class CallEvents extends ServerCall.Listener<ByteBuffer> {
     }
 
     /**
-     * The one request, after the client has said that there is no other; null where the call has ended for lack of it.
+     * Returns the single request after the client has half-closed. If there is none, ends the call and returns null.
      */
     final @Nullable ByteBuffer take() {
         ByteBuffer message = single;

@@ -21,10 +21,10 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client at the other end of a connection.
+ * The client of a connection.
  *
- * @param certificates that it has shown, verified; its own first
- * @param refusal why it may make no calls; empty where it may
+ * @param certificates its verified certificate chain, leaf first
+ * @param refusal the reason for refusing its calls, or empty if it is admitted
  */
 record ConnectedClient(
         Authenticator authenticator,
@@ -37,14 +37,14 @@ record ConnectedClient(
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** Who makes a call with these headers. */
+    /** Returns the caller's identity for these headers. */
     Identity identify(Metadata headers) {
         String token = headers.get(TOKEN);
         return authenticator.identify(new Credentials(
                 Authenticator.Listener.CLIENT, certificates, token == null ? headers.get(AUTHORIZATION) : token));
     }
 
-    /** Meets each connection once it is ready, and remembers who it is. */
+    /** Attaches the client's details to each connection once it is ready. */
     static final class Greeter extends ServerTransportFilter {
         private final Authenticator authenticator;
 

@@ -7,8 +7,8 @@ import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What grpc-java tells of a call to tracers alone. It takes the deadline out of the headers: grpc-java would reset the
- * stream when it passes, and a client is to be told with a status.
+ * Captures the call information that grpc-java reports only to tracers. Also removes the timeout from the headers:
+ * grpc-java would reset the stream at the deadline, but the client must receive a status.
  */
 final class Course extends ServerStreamTracer {
     private static final Context.Key<Course> KEY = Context.key("quoin-course");
@@ -31,7 +31,7 @@ final class Course extends ServerStreamTracer {
         }
     }
 
-    /** That of the call which is being opened. */
+    /** Returns the tracer of the call that is being opened. */
     static Course current() {
         return KEY.get();
     }
@@ -46,13 +46,13 @@ final class Course extends ServerStreamTracer {
         end = status;
     }
 
-    /** The time that the client gives the call, as the header has it; null without a limit. */
+    /** Returns the value of the timeout header, or null if there is none. */
     @Nullable
     String timeout() {
         return timeout;
     }
 
-    /** Why the call has ended; null as long as it goes on. */
+    /** Returns the final status, or null while the call is active. */
     @Nullable
     Status end() {
         return end;

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A server of grpc-java for each URL, all on the same event loops, which also run the handlers. */
+/** Runs one grpc-java server per URL. All share the same event loops, which also run the handlers. */
 final class GrpcJavaTransport implements ClientTransport {
     private static final int BACKLOG = 4096;
 

@@ -6,9 +6,9 @@ import dev.quoin.api.transport.ClientTransport;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.api.transport.ClientTransportProvider;
 
-/** The transport {@code grpcjava}. */
+/** Provides the {@code grpcjava} client transport. */
 public final class GrpcJavaTransportProvider implements ClientTransportProvider {
-    /** For the service loader. */
+    /** Creates the provider. Called by the service loader. */
     public GrpcJavaTransportProvider() {}
 
     @Override

@@ -6,7 +6,7 @@ import io.grpc.ServerCall;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Who asks what until when. */
+/** The caller, method, headers and deadline of a call. */
 final class Head {
     private final String method;
     private final Metadata headers;
@@ -14,7 +14,11 @@ final class Head {
     private final long deadline;
     private @Nullable Identity identity;
 
-    /** @param timeout as the client's header has it; null without one */
+    /**
+     * Reads the properties of a call.
+     *
+     * @param timeout the value of the timeout header, or null if there is none
+     */
     Head(String method, ServerCall<?, ?> call, Metadata headers, @Nullable String timeout) {
         this.method = method;
         this.headers = headers;
@@ -31,7 +35,7 @@ final class Head {
             return Long.MAX_VALUE;
         }
         long nanos = Timeout.nanos(timeout);
-        // Beyond half the clock's range differences would change their sign.
+        // Beyond half of the clock's range, time differences would overflow.
         return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : System.nanoTime() + nanos;
     }
 
@@ -43,12 +47,12 @@ final class Head {
         return client;
     }
 
-    /** On the clock of {@link System#nanoTime}; {@link Long#MAX_VALUE} without one. */
+    /** Returns the deadline on the {@link System#nanoTime} clock, or {@link Long#MAX_VALUE} if there is none. */
     long deadline() {
         return deadline;
     }
 
-    /** The first value of a header; a binary one in base64, as it was sent. */
+    /** Returns the first value of a header, or null. A binary value is returned in base64, as it was sent. */
     @Nullable
     String header(String name) {
         if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {

@@ -15,8 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of grpc-java as the core sees it. grpc-java itself collects what other threads send to the loop, but wants one
- * thread at a time; and the loop may end a call while another thread answers.
+ * Adapts a grpc-java call for the core. grpc-java hands output from other threads to the event loop, but allows only
+ * one thread at a time. Sending and closing are therefore synchronized, because the loop may end a call while another
+ * thread responds.
  */
 final class JavaCall implements Call {
     private final ServerCall<ByteBuffer, List<ByteBuffer>> call;
@@ -34,7 +35,7 @@ final class JavaCall implements Call {
         head = new Head(method, call, headers, course.timeout());
     }
 
-    // ---- what handlers ask
+    // ---- queries for handlers
 
     @Override
     public String method() {
@@ -76,7 +77,7 @@ final class JavaCall implements Call {
         return cancelled;
     }
 
-    // ---- what handlers do
+    // ---- operations for handlers
 
     @Override
     public void send(ByteBuffer message) {
@@ -109,18 +110,21 @@ final class JavaCall implements Call {
             return !cancelled;
         }
         full = true;
-        // It may have become ready meanwhile, before anybody knew that this is waited for.
+        // Check again, because the call may have become ready before the flag was set.
         return call.isReady();
     }
 
-    /** Whether somebody waits to hear that the call is ready again. Asking answers it. */
+    /** Returns true if the handler is waiting for the call to become ready, and clears that flag. */
     boolean wasFull() {
         boolean was = full;
         full = false;
         return was;
     }
 
-    /** On the loop it is done a little later, because grpc-java would deliver messages from within. */
+    /**
+     * Requests messages. If called on the event loop, defers the request, because grpc-java would deliver them
+     * reentrantly.
+     */
     @Override
     public void request(int messages) {
         if (loop.inEventLoop()) {
@@ -130,7 +134,7 @@ final class JavaCall implements Call {
         }
     }
 
-    // ---- the end from outside; on the loop
+    // ---- termination from outside the handler; event loop only
 
     ConnectedClient client() {
         return head.client();
@@ -149,7 +153,7 @@ final class JavaCall implements Call {
         }
     }
 
-    /** Ends a call that its handler has not ended, and tells it. */
+    /** Ends a call that its handler has not ended, and notifies the handler. */
     void endFromOutside(StatusCode code, String message, Runnable told) {
         synchronized (this) {
             if (ended || cancelled) {
@@ -164,18 +168,18 @@ final class JavaCall implements Call {
         call.close(Status.fromCodeValue(code.ordinal()).withDescription(message), new Metadata());
     }
 
-    /** grpc-java has ended the call, or the transport has. */
+    /** Called when grpc-java or the transport has ended the call. */
     synchronized void cancelled() {
         cancelled = true;
         over();
         Status why = course.end();
         if (why != null && why.getCode() == Status.Code.RESOURCE_EXHAUSTED && !ended) {
-            // Said before grpc-java says it in its own words.
+            // Send grpc-go's error text before grpc-java sends its own.
             finish(StatusCode.RESOURCE_EXHAUSTED, TooLarge.inWords(String.valueOf(why.getDescription())));
         }
     }
 
-    /** Nothing more will happen. */
+    /** Cancels the deadline timer after the call has ended. */
     void over() {
         if (alarm != null) {
             alarm.cancel(false);

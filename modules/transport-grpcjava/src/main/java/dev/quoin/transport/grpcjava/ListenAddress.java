@@ -15,7 +15,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** A URL to bind, and the words for what goes wrong with it. */
+/** A URL to bind, with the error messages for bind failures. */
 record ListenAddress(ListenUrl listen) {
     private static final int TYPE_OF_FILE = 0170000;
     private static final int SOCKET = 0140000;
@@ -24,7 +24,7 @@ record ListenAddress(ListenUrl listen) {
         return new ListenAddress(ListenUrl.of(url));
     }
 
-    /** The address to bind. A socket file that nobody answers on any more is removed first. */
+    /** Returns the socket address to bind, after removing a stale socket file. */
     SocketAddress resolve() {
         if (listen.unix()) {
             Path path = Path.of(listen.path());
@@ -48,7 +48,7 @@ record ListenAddress(ListenUrl listen) {
         }
     }
 
-    /** Removes a socket file; false for anything else. */
+    /** Deletes a socket file. Returns false for any other kind of file. */
     private static boolean delete(Path path) {
         try {
             Object mode = Files.getAttribute(path, "unix:mode");
@@ -58,19 +58,19 @@ record ListenAddress(ListenUrl listen) {
         }
     }
 
-    /** Removes what binding has made. */
+    /** Deletes the socket file, if binding created one. */
     void release() {
         if (listen.unix()) {
             delete(Path.of(listen.path()));
         }
     }
 
-    /** The bound address as the contract wants it. */
+    /** Returns the bound address in the form that the transport contract requires. */
     InetSocketAddress bound(SocketAddress address) {
         return address instanceof InetSocketAddress inet ? inet : InetSocketAddress.createUnresolved(listen.path(), 0);
     }
 
-    /** The failure to bind, by its innermost cause. */
+    /** Returns a bind failure with the message of the innermost cause. */
     TransportException failure(Exception cause) {
         Throwable reason = cause;
         while (reason.getCause() != null && reason.getCause() != reason) {

@@ -8,13 +8,20 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The event loops of all servers of a transport. Each thread knows its own, which grpc-java does not tell. */
+/**
+ * The event loops that all servers of a transport share. Each thread records its own loop, because grpc-java does not
+ * expose it.
+ */
 final class Loops implements AutoCloseable {
     private static final ThreadLocal<EventLoop> CURRENT = new ThreadLocal<>();
 
     private final EventLoopGroup group;
 
-    /** @param threads 0 for one per processor */
+    /**
+     * Starts the event loops.
+     *
+     * @param threads the number of threads, or 0 for one per processor
+     */
     Loops(int threads) {
         int wanted = threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
         group = new MultiThreadIoEventLoopGroup(
@@ -28,7 +35,7 @@ final class Loops implements AutoCloseable {
         return group;
     }
 
-    /** The loop that runs this code. */
+    /** Returns the event loop of the current thread. */
     static EventLoop current() {
         return CURRENT.get();
     }

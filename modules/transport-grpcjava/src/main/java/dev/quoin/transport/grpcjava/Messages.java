@@ -11,7 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Messages pass as the bytes that they are. */
+/** Marshallers that pass messages through as raw bytes. */
 final class Messages {
     static final Marshaller<ByteBuffer> REQUESTS = new Requests();
     static final Marshaller<List<ByteBuffer>> RESPONSES = new Responses();
@@ -46,11 +46,11 @@ final class Messages {
         }
     }
 
-    /** A response. grpc-java lets it write itself into the memory of the connection. */
+    /** A response that grpc-java can drain directly into the connection's buffers. */
     private static final class Parts extends InputStream implements Drainable, KnownLength {
         private final List<ByteBuffer> parts;
 
-        /** Reads through views of its own: the same event may be on its way to many watchers. */
+        /** Duplicates the buffers, because the same event may be sent to many watchers. */
         Parts(List<ByteBuffer> parts) {
             this.parts = parts.stream().map(ByteBuffer::duplicate).toList();
         }

@@ -20,8 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The core's methods as grpc-java looks them up. One that there is not has a handler too, which says so in the words
- * that etcd's clients know.
+ * The registry of the core's methods for grpc-java. An unknown method gets a handler that fails with the message that
+ * etcd's clients know.
  */
 final class Methods extends HandlerRegistry {
     private final Map<String, ServerMethodDefinition<ByteBuffer, List<ByteBuffer>>> methods = new HashMap<>();

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The configuration of this transport. */
 record Settings(ConfigValues values) {
-    /** More open calls on one connection than this would be an attack or a mistake. */
+    /** The cap on open calls per connection. More is an attack or a bug. */
     private static final int MAX_CALLS = 65_536;
 
     private static final String MOST = "2147483647";
@@ -31,7 +31,7 @@ record Settings(ConfigValues values) {
         return (int) values.number(LOOPS);
     }
 
-    /** Tells a server all bounds. */
+    /** Applies all limits to a server. */
     void apply(NettyServerBuilder server, TransportLimits limits) {
         server.maxInboundMessageSize(limits.maxMessageBytes())
                 .maxInboundMetadataSize((int) values.number(MAX_HEADERS))

@@ -6,7 +6,7 @@ import dev.quoin.api.transport.StreamHandler;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Calls with many messages on one side or both. */
+/** Delivers the events of a streaming call. */
 final class StreamEvents extends CallEvents {
     private final MethodKind kind;
     private final StreamHandler handler;
@@ -27,7 +27,7 @@ final class StreamEvents extends CallEvents {
         }
     }
 
-    /** The one request of a server stream is held until it is certain that there is no second one. */
+    /** Delivers a request. For a server stream, holds it until the half-close proves that there is no second one. */
     @Override
     public void onMessage(ByteBuffer message) {
         if (kind == MethodKind.SERVER_STREAM) {

@@ -10,7 +10,11 @@ final class Timeout {
 
     private Timeout() {}
 
-    /** @throws IllegalArgumentException when it is malformed */
+    /**
+     * Parses a timeout into nanoseconds.
+     *
+     * @throws IllegalArgumentException if the value is malformed
+     */
     static long nanos(String text) {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {

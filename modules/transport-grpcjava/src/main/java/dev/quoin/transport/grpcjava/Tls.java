@@ -23,7 +23,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 
-/** TLS of the JDK with the authenticator's material of the moment: each handshake asks for it. */
+/** A JDK TLS context that gets the current material from the authenticator for each handshake. */
 final class Tls extends SslContext {
     private static final List<String> TLS_1_3 =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
@@ -32,7 +32,11 @@ final class Tls extends SslContext {
     private SslContext context;
     private long version;
 
-    /** @throws TransportException when there is no material, or none that can be used */
+    /**
+     * Creates the context.
+     *
+     * @throws TransportException if the TLS material is missing or unusable
+     */
     Tls(Authenticator authenticator) {
         this.authenticator = authenticator;
         TlsMaterial material = authenticator
@@ -104,7 +108,7 @@ final class Tls extends SslContext {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // Netty wants it of every context
+    @SuppressWarnings("deprecation") // Netty requires it of every context
     public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
         return current().applicationProtocolNegotiator();
     }

@@ -3,7 +3,7 @@ package dev.quoin.transport.grpcjava;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The refusal of a message that is too large, in the words of grpc-go, which etcd's clients know. */
+/** Translates the error for an oversized message into grpc-go's wording, which etcd's clients know. */
 final class TooLarge {
     private static final Pattern TEXT = Pattern.compile("gRPC message exceeds maximum size (\\d+): (\\d+)");
 

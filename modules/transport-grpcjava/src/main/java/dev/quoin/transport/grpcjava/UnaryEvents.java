@@ -3,7 +3,7 @@ package dev.quoin.transport.grpcjava;
 import dev.quoin.api.transport.UnaryHandler;
 import java.nio.ByteBuffer;
 
-/** One request, one response. */
+/** Delivers the events of a unary call. */
 final class UnaryEvents extends CallEvents {
     private final UnaryHandler handler;
 
@@ -12,7 +12,7 @@ final class UnaryEvents extends CallEvents {
         this.handler = handler;
     }
 
-    /** Asks for two, so that a second one is seen. */
+    /** Requests two messages, so that an illegal second one is detected. */
     @Override
     void begin() {
         call.request(2);
@@ -33,6 +33,6 @@ final class UnaryEvents extends CallEvents {
 
     @Override
     void told() {
-        // The handler of a unary call sees it by itself.
+        // A unary handler polls for cancellation.
     }
 }

@@ -1,4 +1,4 @@
-/** The client API on grpc-java's own server: the contract of a client transport kept by somebody else's gRPC. */
+/** An implementation of the client transport contract on the grpc-java server. */
 @NullMarked
 package dev.quoin.transport.grpcjava;
 

@@ -4,7 +4,7 @@ import dev.quoin.api.transport.ClientTransportProvider;
 import dev.quoin.testkit.transport.ClientTransportConformance;
 import dev.quoin.testkit.transport.TransportClient;
 
-/** grpc-java's server keeps the contract. */
+/** Runs the conformance tests against the grpc-java transport. */
 final class GrpcJavaTransportTest extends ClientTransportConformance {
     @Override
     protected ClientTransportProvider provider() {

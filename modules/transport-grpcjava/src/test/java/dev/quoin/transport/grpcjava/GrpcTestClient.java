@@ -24,7 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A client on grpc-java. */
+/** A test client based on grpc-java. */
 final class GrpcTestClient implements TransportClient {
     private static final int PATIENCE_SECONDS = 60;
 
@@ -143,7 +143,7 @@ final class GrpcTestClient implements TransportClient {
         @Override
         public Outcome outcome() throws InterruptedException {
             try {
-                // A unary call ends for grpc-java only once its message was asked for.
+                // grpc-java completes a unary call only after its message has been requested.
                 call.request(1);
                 return outcome.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException e) {

@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a transport does before anybody speaks gRPC. */
+/** Tests binding and the handshake timeout. */
 final class ListeningTest {
     @TempDir
     private Path folder;
@@ -35,20 +35,20 @@ final class ListeningTest {
     }
 
     @Test
-    void whoSaysNothingIsSentAway() throws Exception {
+    void closesSilentConnection() throws Exception {
         URI url = URI.create("http://127.0.0.1:0");
         try (ClientTransport transport = open(url, Map.of("handshake-timeout", "50ms"))) {
             InetSocketAddress address = transport.start().getFirst();
             try (Socket silent = new Socket(address.getAddress(), address.getPort())) {
                 silent.setSoTimeout(30_000);
-                // Settings of HTTP/2 and a farewell may come before the end.
+                // SETTINGS and GOAWAY frames may arrive before the close.
                 silent.getInputStream().readAllBytes();
             }
         }
     }
 
     @Test
-    void aSocketFileIsThereWhileItListens() throws Exception {
+    void socketFileExistsOnlyWhileListening() throws Exception {
         Path file = folder.resolve("a.sock");
         URI url = URI.create("unix://" + file);
         try (ClientTransport first = open(url, Map.of())) {

@@ -32,7 +32,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** TLS with client certificates that name users, may be refused late, and with a server's certificate that changes. */
+/** Tests client certificates as identities, delayed refusals, and rotation of the server certificate. */
 final class TlsTest {
     private static final String METHOD = "/quoin.test.Kit/Who";
 
@@ -56,7 +56,7 @@ final class TlsTest {
         transport.close();
     }
 
-    /** Shows a certificate of the authority of the moment. */
+    /** Presents a certificate from the current CA. */
     private final class Changing implements Authenticator {
         private Authority servers = Authority.named("servers 1");
         private TlsMaterial material = material(1);
@@ -112,14 +112,14 @@ final class TlsTest {
             TransportClient.ClientCall call = client.call(METHOD, MethodKind.UNARY, Map.of(), null);
             call.send(new byte[0]);
             call.halfClose();
-            // A verdict that comes while the call waits already; it is the same for all connections.
+            // Complete the admission while the call is already waiting. All connections share this result.
             verdict.completeAsync(Optional::empty);
             return call.outcome();
         }
     }
 
     @Test
-    void certificatesNameUsersAndChangeWhileItRuns() throws Exception {
+    void identifiesUsersByCertificateAndReloadsCertificates() throws Exception {
         InetSocketAddress address = transport.start().getFirst();
         Authority first = authenticator.servers;
         assertThat(ask(address, first, alice)).isEqualTo(new Outcome(StatusCode.ABORTED, "CN=alice"));
@@ -131,7 +131,7 @@ final class TlsTest {
     }
 
     @Test
-    void whoIsNotAdmittedIsToldWhy() throws Exception {
+    void reportsReasonToRefusedClient() throws Exception {
         InetSocketAddress address = transport.start().getFirst();
         verdict.complete(Optional.of("tls: not from here"));
         assertThat(ask(address, authenticator.servers, alice))
