@@ -1,7 +1,4 @@
-/**
- * The API of etcd 2 over the keys of the v3 API, as pages beside those of the HTTP transport. A plugin: it provides,
- * and exports nothing.
- */
+/** The etcd v2 API on top of v3 keys, served as pages of the HTTP transport. A plugin that exports no packages. */
 module dev.quoin.transport.v2 {
     requires static org.jspecify;
     requires com.google.gson;

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What this member was asked through the v2 API: etcd's store statistics. */
+/** Counts this member's v2 API requests, for etcd's store statistics. */
 final class Counts {
     private static final List<String> ACTIONS =
             List.of("gets", "sets", "delete", "update", "create", "compareAndSwap", "compareAndDelete");

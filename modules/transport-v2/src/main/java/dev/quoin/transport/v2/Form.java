@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The fields of a request: those of its body, and behind them those of its URL. */
+/** The form fields of a request: those of the body first, then those of the URL. */
 final class Form {
     private static final String TYPE = "application/x-www-form-urlencoded";
 
@@ -46,7 +46,7 @@ final class Form {
         return fields.containsKey(name);
     }
 
-    /** The first value; empty where there is none. */
+    /** Returns the first value of a field, or an empty string if there is none. */
     String text(String name) {
         List<String> values = fields.get(name);
         return values == null ? "" : values.getFirst();

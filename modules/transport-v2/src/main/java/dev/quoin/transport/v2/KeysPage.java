@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /v2/keys}: reads the form of a request in etcd's order, and does what it says. */
+/** Serves {@code /v2/keys}. Validates the form fields in etcd's order, and executes the request. */
 final class KeysPage implements V2Pages.Answering {
     private static final List<String> FLAGS =
             List.of("recursive", "sorted", "wait", "dir", "quorum", "stream", "noValueOnSuccess");
@@ -124,7 +124,7 @@ final class KeysPage implements V2Pages.Answering {
         }
     }
 
-    /** Where the log stands; not in order to tell it exactly, but because clients expect the headers. */
+    /** Returns the Raft index and term. They need not be exact, but clients expect the headers. */
     private static Answers.Raft raft(Api api) {
         StatusResponse status =
                 api.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance(), StatusResponse.class);

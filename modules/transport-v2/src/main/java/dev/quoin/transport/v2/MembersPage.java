@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /v2/members} and {@code /v2/machines}: the cluster, told and changed. */
+/** Serves {@code /v2/members} and {@code /v2/machines}, which list and change the cluster membership. */
 final class MembersPage implements V2Pages.Answering {
     private static final String JSON = "application/json";
 
@@ -52,7 +52,7 @@ final class MembersPage implements V2Pages.Answering {
         }
     }
 
-    /** Client URLs of all members, as clients of the earliest versions ask for them. */
+    /** Returns the client URLs of all members, which the earliest client versions request. */
     Page machines(PageRequest request, String rest, Api api) {
         return request.method().equals("GET") || request.method().equals("HEAD")
                 ? Page.text(members(api).stream()

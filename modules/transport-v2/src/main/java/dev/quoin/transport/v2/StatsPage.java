@@ -9,7 +9,7 @@ import dev.quoin.transport.v2.answer.Answers;
 import dev.quoin.transport.v2.api.Api;
 import java.time.Instant;
 
-/** {@code /v2/stats}: what etcd tells there, as far as it can be known from outside of consensus. */
+/** Serves {@code /v2/stats}, with those etcd statistics that are available outside the consensus layer. */
 final class StatsPage implements V2Pages.Answering {
     private final String started = Instant.now().toString();
     private final Counts counts;

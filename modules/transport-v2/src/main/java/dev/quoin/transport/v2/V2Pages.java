@@ -15,9 +15,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the page of a path, and lets each request run on a virtual thread, where it may wait. */
+/** Routes paths to pages, and runs each request on a virtual thread so that it may block. */
 final class V2Pages implements Pages {
-    /** Most of them wait for a change, which costs little. */
+    /** The limit on concurrent requests. Most of them are watches, which are cheap. */
     private static final int MOST_REQUESTS = 10_000;
 
     private static final String KEYS = "/v2/keys";
@@ -34,14 +34,14 @@ final class V2Pages implements Pages {
 
     V2Pages(ClientTransportContext context, String prefix) {
         logIns = new LogIns(context.handler());
-        // A byte takes three in a form.
+        // Form encoding takes up to 3 bytes per byte.
         maxBodyBytes = (int) Math.min(3L * context.limits().maxMessageBytes(), Integer.MAX_VALUE);
         Counts counts = new Counts();
         keys = new KeysPage(prefix, counts);
         stats = new StatsPage(counts);
     }
 
-    /** Answers a request; may block. */
+    /** Handles a request; may block. */
     interface Answering {
         Page answer(PageRequest request, String rest, Api api);
     }

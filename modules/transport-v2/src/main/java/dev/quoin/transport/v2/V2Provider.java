@@ -8,7 +8,7 @@ import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.api.transport.PagesProvider;
 
-/** The transport {@code v2}: pages under {@code /v2/}. */
+/** Provides the {@code v2} transport, which serves the paths under {@code /v2/}. */
 public final class V2Provider implements PagesProvider {
     private static final String PREFIX = "prefix";
 

@@ -1,4 +1,4 @@
-/** The API of etcd 2: which page answers what. */
+/** The etcd v2 API: routing and endpoint handlers. */
 @NullMarked
 package dev.quoin.transport.v2;
 

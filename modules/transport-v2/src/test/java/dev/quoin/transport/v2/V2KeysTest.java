@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files and directories of the v2 API, on a node. Each test has a directory of its own. */
+/** Tests v2 files and directories on a running member. Each test uses its own directory. */
 class V2KeysTest {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
     private static QuoinServer server;
@@ -66,7 +66,7 @@ class V2KeysTest {
         assertThat(send("GET", "/file/a", "").get("errorCode").getAsInt()).isEqualTo(100);
     }
 
-    /** The number is etcd's; clients tell errors apart by it. */
+    /** The error codes must match etcd's, because clients distinguish errors by them. */
     @ParameterizedTest
     @CsvSource({
         "GET, /none, '', 100",
@@ -83,7 +83,7 @@ class V2KeysTest {
         "PUT, /file, refresh=true&ttl=9&value=x, 211",
         "PUT, /file, refresh=true, 212",
     })
-    void whatIsRefusedHasEtcdsNumber(String method, String path, String form, int code) throws Exception {
+    void usesEtcdErrorCodes(String method, String path, String form, int code) throws Exception {
         send("PUT", "/errors/file", "value=1");
         send("PUT", "/errors/dir/in", "value=1");
         String below = path.equals("/none") || path.length() > 1 ? "/errors" + path : path;
@@ -91,7 +91,7 @@ class V2KeysTest {
     }
 
     @Test
-    void aDirectoryListsWhatIsInItWithoutWhatIsHidden() throws Exception {
+    void listsDirectoryWithoutHiddenNodes() throws Exception {
         send("PUT", "/list/b", "value=1");
         send("PUT", "/list/a/deep", "value=1");
         send("PUT", "/list/_hidden", "value=1");
@@ -102,7 +102,7 @@ class V2KeysTest {
     }
 
     @Test
-    void keysOfAQueueComeInTheirOrder() throws Exception {
+    void listsInOrderKeysInCreationOrder() throws Exception {
         String first = send("POST", "/queue", "value=1")
                 .getAsJsonObject("node")
                 .get("key")
@@ -115,7 +115,7 @@ class V2KeysTest {
     }
 
     @Test
-    void whoWaitsHearsOfTheNextChange() throws Exception {
+    void watchReturnsNextChange() throws Exception {
         long index = send("PUT", "/watched", "value=1")
                 .getAsJsonObject("node")
                 .get("modifiedIndex")

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Makes pages of what is to be said, in the form of etcd's JSON. */
+/** Builds responses in etcd's v2 JSON format. */
 public final class Answers {
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
     private static final String JSON = "application/json";
@@ -19,19 +19,19 @@ public final class Answers {
 
     private Answers() {}
 
-    /** Where the log stands, for the headers of an answer. */
+    /** The cluster ID, Raft index and term for the response headers. */
     public record Raft(String cluster, long index, long term) {}
 
     /**
-     * What came of a request for a key.
+     * Returns the response to a key request.
      *
-     * @param bare whether the client wants to know only that it succeeded
+     * @param bare whether to omit the nodes and report only success
      */
     public static Page event(Event event, Raft raft, boolean bare) {
         return event(event, raft, bare, event.isCreated() ? 201 : 200);
     }
 
-    /** A change that was waited for. */
+    /** Returns the response to a watch that saw a change. */
     public static Page watched(Event event, Raft raft) {
         return event(event, raft, false, 200);
     }
@@ -48,7 +48,7 @@ public final class Answers {
         return page(status, GSON.toJson(body) + "\n", event.index(), raft);
     }
 
-    /** The end of a watch that has seen nothing. */
+    /** Returns the response to a watch that ended without a change. */
     public static Page nothing(long index, Raft raft) {
         return page(200, "", index, raft);
     }
@@ -92,7 +92,7 @@ public final class Answers {
         return shown;
     }
 
-    /** An error of a request for a key. */
+    /** Returns the error response to a key request. */
     public static Page error(V2Error error) {
         JsonObject body = new JsonObject();
         body.addProperty("errorCode", error.code());
@@ -104,12 +104,12 @@ public final class Answers {
         return Page.of(error.status(), JSON, Map.of(INDEX, Long.toString(error.index())), GSON.toJson(body) + "\n");
     }
 
-    /** Any JSON. */
+    /** Returns a response with any JSON body. */
     public static Page json(int status, JsonElement body) {
         return Page.of(status, JSON, Map.of(), GSON.toJson(body) + "\n");
     }
 
-    /** An error of any other request. */
+    /** Returns the error response to a request that is not for a key. */
     public static Page refusal(int status, String message) {
         JsonObject body = new JsonObject();
         body.addProperty("message", message);

@@ -3,14 +3,14 @@ package dev.quoin.transport.v2.answer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was done to a node.
+ * The result of an action on a node.
  *
- * @param action in etcd's word
- * @param before the node as it was, null where there was none
- * @param index the store's after it
+ * @param action etcd's name for the action
+ * @param before the previous node, or null if there was none
+ * @param index the store index after the action
  */
 public record Event(String action, ShownNode node, @Nullable ShownNode before, long index) {
-    /** Whether the answer's status is that of something new. */
+    /** Returns true if the response status is 201 Created. */
     boolean isCreated() {
         return action.equals("create") || action.equals("set") && before == null;
     }

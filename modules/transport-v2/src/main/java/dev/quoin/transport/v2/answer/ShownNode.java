@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file or a directory as clients see it.
+ * A file or directory as clients see it.
  *
- * @param key its path; empty for the root
- * @param value null for a directory, and for what was deleted
- * @param expires in milliseconds since 1970; 0 for never
- * @param nodes what is in it, filled while it is put together
+ * @param key the path; empty for the root
+ * @param value the value, or null for a directory or a deleted node
+ * @param expires the expiry time in epoch milliseconds; 0 for never
+ * @param nodes the children, added while the response is built
  */
 public record ShownNode(
         String key,
@@ -20,7 +20,7 @@ public record ShownNode(
         List<ShownNode> nodes,
         long modified,
         long created) {
-    /** One without others in it. */
+    /** Returns a node without children. */
     public static ShownNode of(
             String key, @Nullable String value, boolean dir, long expires, long modified, long created) {
         return new ShownNode(key, value, dir, expires, new ArrayList<>(), modified, created);

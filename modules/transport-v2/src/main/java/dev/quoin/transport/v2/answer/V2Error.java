@@ -2,7 +2,7 @@ package dev.quoin.transport.v2.answer;
 
 import java.util.Map;
 
-/** An error of the v2 API, with etcd's numbers, texts and HTTP statuses. */
+/** An error of the v2 API, with etcd's codes, texts and HTTP statuses. */
 public final class V2Error extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -48,10 +48,10 @@ public final class V2Error extends RuntimeException {
     private final long index;
 
     /**
-     * An error.
+     * Creates an error.
      *
-     * @param reason what it is about, a path for most
-     * @param index the store's, or 0 where it was not asked
+     * @param reason the subject of the error, usually a path
+     * @param index the store index, or 0 if the store was not read
      */
     public V2Error(int code, String reason, long index) {
         super(TEXTS.get(code) + " (" + reason + ")", null, false, false);
@@ -60,7 +60,7 @@ public final class V2Error extends RuntimeException {
         this.index = index;
     }
 
-    /** An error of a request that cannot be understood. */
+    /** Returns an error for a malformed request. */
     public static V2Error request(int code, String reason) {
         return new V2Error(code, reason, 0);
     }

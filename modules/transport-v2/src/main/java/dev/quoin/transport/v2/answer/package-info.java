@@ -1,4 +1,4 @@
-/** What the v2 API answers: events, nodes and errors as JSON. */
+/** The responses of the v2 API: events, nodes and errors as JSON. */
 @NullMarked
 package dev.quoin.transport.v2.answer;
 

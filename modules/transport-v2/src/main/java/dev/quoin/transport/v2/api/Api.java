@@ -19,16 +19,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The v3 API, asked for one client. Methods block, so they are called on threads that may. */
+/** Calls the v3 API on behalf of one client. The methods block, so they must not be called on an event loop. */
 public final class Api {
-    /** The core has time limits of its own, which are shorter. */
+    /** A fallback timeout. The core's own timeouts are shorter. */
     private static final long PATIENCE_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
     private final ApiHandler handler;
     private final PageRequest client;
     private final @Nullable String token;
 
-    /** @param token of the user who asks, null for nobody in particular */
+    /**
+     * Creates the API for one request.
+     *
+     * @param token the caller's token, or null if there is none
+     */
     public Api(ApiHandler handler, PageRequest client, @Nullable String token) {
         this.handler = handler;
         this.client = client;
@@ -36,9 +40,9 @@ public final class Api {
     }
 
     /**
-     * Calls a method with one answer.
+     * Calls a unary method.
      *
-     * @throws ApiException for an error
+     * @throws ApiException if the call fails
      */
     public <R extends Message> R call(EtcdMethods method, Message request, Class<R> type) {
         LocalCall call = new LocalCall(method.path(), client, token);
@@ -57,9 +61,9 @@ public final class Api {
     }
 
     /**
-     * Watches keys until a response satisfies somebody, the client has gone, or the time is over.
+     * Watches keys until the predicate accepts a response, the client disconnects, or the timeout expires.
      *
-     * @param enough gets each response, and says whether it was the last that is needed
+     * @param enough receives each response, and returns true to end the watch
      */
     public void watch(WatchCreateRequest create, long millis, Predicate<WatchResponse> enough) {
         LocalCall call = new LocalCall(EtcdMethods.WATCH.path(), client, token);
@@ -70,7 +74,7 @@ public final class Api {
         CallListener[] listener = new CallListener[1];
         client.loop()
                 .execute(() -> guard(call, () -> listener[0] = served.handler().open(call)));
-        // Not from inside a method of the call, which open may still be in.
+        // Deliver the request in a separate task, so that the listener is not called from within open.
         client.loop().execute(() -> guard(call, () -> listener[0].onMessage(bytes)));
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         try {

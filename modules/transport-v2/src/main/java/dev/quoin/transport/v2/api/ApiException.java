@@ -2,7 +2,7 @@ package dev.quoin.transport.v2.api;
 
 import dev.quoin.api.transport.StatusCode;
 
-/** An error that the v3 API has answered with. */
+/** An error returned by the v3 API. */
 public final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -13,12 +13,12 @@ public final class ApiException extends RuntimeException {
         this.code = code;
     }
 
-    /** The status. */
+    /** Returns the status code. */
     public StatusCode code() {
         return code;
     }
 
-    /** The text. Never null. */
+    /** Returns the error text, never null. */
     public String text() {
         return String.valueOf(getMessage());
     }

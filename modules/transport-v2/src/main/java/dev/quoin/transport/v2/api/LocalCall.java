@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A call that this plugin makes itself. Its answers wait for the thread that made it. */
+/** An in-process call made by this plugin. Its responses are queued for the calling thread. */
 final class LocalCall implements Call {
-    /** A stream that is read slowly is told to wait. */
+    /** The number of queued messages at which backpressure applies. */
     private static final int MOST_WAITING = 64;
 
     private final String method;
@@ -26,7 +26,7 @@ final class LocalCall implements Call {
     private volatile boolean ended;
     private volatile boolean cancelled;
 
-    /** A message, or the end. */
+    /** A message, or the final status. */
     private record Part(@Nullable ByteBuffer message, StatusCode code, String text) {}
 
     LocalCall(String method, PageRequest request, @Nullable String token) {
@@ -36,9 +36,9 @@ final class LocalCall implements Call {
     }
 
     /**
-     * The next message; null where none comes in time, and at a good end.
+     * Returns the next message, or null on timeout or after a successful end.
      *
-     * @throws ApiException at a bad end
+     * @throws ApiException if the call failed
      */
     @Nullable
     ByteBuffer next(long patienceMillis) throws InterruptedException {
@@ -57,7 +57,7 @@ final class LocalCall implements Call {
         return null;
     }
 
-    /** Nobody waits for more. */
+    /** Cancels the call and wakes the waiting thread. */
     void cancel() {
         cancelled = true;
         parts.add(new Part(null, StatusCode.OK, ""));
@@ -129,7 +129,7 @@ final class LocalCall implements Call {
         return !ended && !cancelled && waiting.get() < MOST_WAITING;
     }
 
-    /** All that there is to ask comes at once. */
+    /** Does nothing: the single request message is delivered immediately. */
     @Override
     public void request(int messages) {}
 

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users by name and password, which clients of the v2 API send with every request. A login costs much by design, so its
- * token is used again until it is refused.
+ * Authenticates the user name and password that v2 clients send with every request. A login is deliberately expensive,
+ * so its token is reused until it is refused.
  */
 public final class LogIns {
     private static final int MOST = 1000;
@@ -29,9 +29,9 @@ public final class LogIns {
     }
 
     /**
-     * The API for whoever sends a request.
+     * Returns the API for the sender of a request.
      *
-     * @throws ApiException for a wrong password
+     * @throws ApiException if the password is wrong
      */
     public Api of(PageRequest request) {
         String authorization = request.headers().apply("authorization");
@@ -47,7 +47,7 @@ public final class LogIns {
         return new Api(handler, request, token);
     }
 
-    /** A token was refused: the next request logs in anew. */
+    /** Discards a refused token, so that the next request logs in again. */
     public void forget(PageRequest request) {
         String authorization = request.headers().apply("authorization");
         if (authorization != null) {

@@ -1,4 +1,4 @@
-/** This member's own v3 API, asked on behalf of a client of the v2 API. */
+/** Calls this member's v3 API on behalf of v2 clients. */
 @NullMarked
 package dev.quoin.transport.v2.api;
 

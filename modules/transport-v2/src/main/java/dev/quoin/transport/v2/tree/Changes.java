@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * Changes nodes: looks, decides as etcd 2 does, and writes in a transaction that holds only while what was seen still
- * stands. Where it does not, it begins again.
+ * Modifies nodes with optimistic concurrency: reads the path, applies etcd v2's rules, and writes in a transaction that
+ * succeeds only if the nodes read are unchanged. Retries on conflict.
  */
 public final class Changes {
     private static final int ATTEMPTS = 100;
@@ -39,7 +39,7 @@ public final class Changes {
         return write(api, wish.path(), look -> exists == null ? Write.set(look, wish) : update(api, look, wish));
     }
 
-    /** What is in a directory ends with it, so that it has to follow where the directory's end is another. */
+    /** Plans an update. The contents of a directory expire with it, so they must follow a change of its TTL. */
     private Write update(Api api, Look look, Wish wish) {
         Write write = Write.update(look, wish);
         Node node = look.existing();
@@ -49,7 +49,7 @@ public final class Changes {
         return write;
     }
 
-    /** POST: creates a node in a directory whose name is greater than those before. */
+    /** POST: creates an in-order node, whose name sorts after the earlier ones in its directory. */
     public Event append(Api api, Wish wish) {
         String directory = wish.path().equals(Paths.ROOT) ? "" : wish.path();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -57,7 +57,7 @@ public final class Changes {
             Wish named = wish.at(directory + "/" + String.format(Locale.ROOT, "%020d", seen + 1));
             Look look = tree.look(api, named.path(), true);
             Write write = Write.create(look, named, "create");
-            // Who has come in between has a greater name perhaps.
+            // Fail if a node was created in the meantime, because its name may sort later.
             write.require(Compare.newBuilder()
                     .setKey(paths.below(wish.path()))
                     .setRangeEnd(paths.behind(wish.path()))
@@ -88,7 +88,7 @@ public final class Changes {
         return V2Error.request(V2Error.RAFT_INTERNAL, path + " is changed by too many others at the same time");
     }
 
-    /** DELETE, with comparison or without. */
+    /** DELETE: deletes, or compares and deletes. */
     public Event delete(Api api, Wish wish) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Look look = tree.look(api, wish.path(), true);
@@ -124,7 +124,7 @@ public final class Changes {
                     .setKey(paths.below(wish.path()))
                     .setRangeEnd(paths.behind(wish.path()))));
         } else if (node.isDir()) {
-            // Of no key at all this holds, and of none that exists.
+            // This comparison holds only if the range is empty.
             txn.addCompare(Compare.newBuilder()
                     .setKey(paths.below(wish.path()))
                     .setRangeEnd(paths.behind(wish.path()))

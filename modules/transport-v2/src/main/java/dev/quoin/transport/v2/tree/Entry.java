@@ -5,11 +5,11 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a key's value holds: a line of words, then the node's value. The words are {@code v2}, the kind ({@code f} or
- * {@code d}), the action that wrote it, the revision that created the node (0 for the one that wrote it), the
- * millisecond since 1970 at which it ends (0 for never), and {@code quiet} or {@code loud}.
+ * The stored value of a key: a header line, then the node's value. The header fields are {@code v2}, the kind
+ * ({@code f} or {@code d}), the action that wrote it, the creation revision (0 if this write created the node), the
+ * expiry time in epoch milliseconds (0 for never), and {@code quiet} or {@code loud}.
  *
- * @param quiet whether watchers are not told of it: a directory that came with a file in it, or a new time to live
+ * @param quiet true if watchers are not notified, as for an implicitly created directory or a TTL refresh
  */
 record Entry(boolean dir, String action, long created, long expires, boolean quiet, String value) {
     private static final String MARK = "v2";
@@ -27,7 +27,7 @@ record Entry(boolean dir, String action, long created, long expires, boolean qui
                 + "\n" + value);
     }
 
-    /** Null for a value that is none of ours: somebody else wrote to the key. */
+    /** Decodes a value. Returns null if it was not written through the v2 API. */
     static @Nullable Entry decode(ByteString bytes) {
         String text = bytes.toString(StandardCharsets.UTF_8);
         int end = text.indexOf('\n');

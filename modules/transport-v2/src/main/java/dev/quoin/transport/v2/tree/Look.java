@@ -7,22 +7,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A path and the directories above it, as they were at one revision.
+ * A snapshot of a path and its ancestor directories at one revision.
  *
- * @param steps from the top down, the path itself last
- * @param nodes those of the steps that exist
+ * @param steps the ancestor paths from the top down, then the path itself
+ * @param nodes the nodes of the steps that exist
  */
 record Look(Paths paths, String path, List<String> steps, Map<String, Node> nodes, long revision) {
-    /** The node at the path, null where there is none. */
+    /** Returns the node at the path, or null if there is none. */
     @Nullable
     Node self() {
         return nodes.get(path);
     }
 
     /**
-     * The node at the path, where there must be one.
+     * Returns the node at the path, which must exist.
      *
-     * @throws V2Error naming the first step that is missing, or no directory
+     * @throws V2Error for the first step that is missing or is not a directory
      */
     Node existing() {
         for (String step : steps) {
@@ -38,7 +38,11 @@ record Look(Paths paths, String path, List<String> steps, Map<String, Node> node
         throw new V2Error(V2Error.ROOT_READ_ONLY, Paths.ROOT, revision);
     }
 
-    /** @throws V2Error naming a step above the path that is a file */
+    /**
+     * Checks that all existing ancestors are directories.
+     *
+     * @throws V2Error for an ancestor that is a file
+     */
     void requireDirsAbove() {
         for (String step : steps.subList(0, steps.size() - 1)) {
             Node node = nodes.get(step);
@@ -54,14 +58,14 @@ record Look(Paths paths, String path, List<String> steps, Map<String, Node> node
         }
     }
 
-    /** The steps above the path that are missing. */
+    /** Returns the ancestors that do not exist. */
     List<String> missingAbove() {
         return steps.subList(0, steps.size() - 1).stream()
                 .filter(step -> !nodes.containsKey(step))
                 .toList();
     }
 
-    /** The nearest directory above that ends some time; null where none does. */
+    /** Returns the ancestor directory that expires first, or null if none expires. */
     @Nullable
     Node endingAbove() {
         Node nearest = null;
@@ -77,7 +81,7 @@ record Look(Paths paths, String path, List<String> steps, Map<String, Node> node
         return nearest;
     }
 
-    /** That nothing of it has changed. */
+    /** Returns comparisons that hold if no step has changed. */
     List<Compare> unchanged() {
         return steps.stream().map(this::unchanged).toList();
     }

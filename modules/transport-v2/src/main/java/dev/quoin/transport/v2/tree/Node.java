@@ -5,9 +5,9 @@ import dev.quoin.transport.v2.answer.ShownNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file or a directory as it is stored.
+ * A file or directory as it is stored.
  *
- * @param lease that ends it, 0 for none
+ * @param lease the lease that expires it, or 0 for none
  */
 record Node(String path, Entry entry, long modified, long lease) {
     static @Nullable Node of(Paths paths, KeyValue stored) {
@@ -25,7 +25,7 @@ record Node(String path, Entry entry, long modified, long lease) {
         return entry.dir();
     }
 
-    /** As clients see it, without what is in it. */
+    /** Returns the node as clients see it, without its children. */
     ShownNode shown() {
         return ShownNode.of(path, isDir() ? null : entry.value(), isDir(), entry.expires(), modified, created());
     }

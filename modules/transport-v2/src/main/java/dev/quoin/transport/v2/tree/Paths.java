@@ -5,14 +5,18 @@ import dev.quoin.protocol.rpc.RangeRequest;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Paths of nodes, and the keys they are stored under: a prefix and the path. */
+/** Maps node paths to v3 keys. A key is a prefix followed by the path. */
 public final class Paths {
-    /** The path of the directory that everything is in. */
+    /** The path of the root directory. */
     static final String ROOT = "/";
 
     private final String prefix;
 
-    /** @param prefix of all keys; ends without a slash */
+    /**
+     * Creates a mapping.
+     *
+     * @param prefix the prefix of all keys, without a trailing slash
+     */
     public Paths(String prefix) {
         this.prefix = prefix;
     }
@@ -21,12 +25,12 @@ public final class Paths {
         return ByteString.copyFromUtf8(prefix + path);
     }
 
-    /** The first key below a directory. */
+    /** Returns the start of the key range of a directory's contents. */
     ByteString below(String directory) {
         return key(directory.equals(ROOT) ? ROOT : directory + "/");
     }
 
-    /** The first key behind all that is below a directory: a slash is followed by a zero. */
+    /** Returns the exclusive end of the key range of a directory's contents. In ASCII, '0' follows '/'. */
     ByteString behind(String directory) {
         return key(directory.equals(ROOT) ? "0" : directory + "0");
     }
@@ -43,7 +47,7 @@ public final class Paths {
         return RangeRequest.newBuilder().setKey(below(directory)).setRangeEnd(behind(directory));
     }
 
-    /** A path from the top down: {@code /a}, {@code /a/b}, {@code /a/b/c}; nothing for the root. */
+    /** Returns the prefixes of a path: {@code /a}, {@code /a/b}, {@code /a/b/c}. Empty for the root. */
     static List<String> steps(String path) {
         List<String> steps = new ArrayList<>();
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
@@ -64,7 +68,7 @@ public final class Paths {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    /** Nodes whose names begin so are left out of lists, and of what watchers of directories are told. */
+    /** Returns true for a hidden node, which is omitted from listings and directory watches. */
     static boolean isHidden(String path) {
         return name(path).startsWith("_");
     }

@@ -17,11 +17,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads nodes. A path and what is above it are read at one revision. */
+/** Reads nodes. A path and its ancestors are read at one revision. */
 public final class Tree {
-    /** As many operations as a transaction may have by default. */
+    /** The maximum path depth, which must fit the default limit on operations per transaction. */
     private static final int DEEPEST = 120;
-    /** More would not fit into an answer that anybody reads. */
+    /** The maximum number of nodes in a listing. A larger response would be of no practical use. */
     private static final int MOST_NODES = 100_000;
 
     private final Paths paths;
@@ -30,7 +30,11 @@ public final class Tree {
         this.paths = paths;
     }
 
-    /** @param current whether all must be seen that was acknowledged before, at whatever member */
+    /**
+     * Reads a path and its ancestors.
+     *
+     * @param current true for a linearizable read, false for a serializable one
+     */
     Look look(Api api, String path, boolean current) {
         List<String> steps = Paths.steps(path);
         if (steps.size() > DEEPEST) {
@@ -59,9 +63,9 @@ public final class Tree {
     }
 
     /**
-     * A node, and what is in it where it is a directory.
+     * Returns a node, with its children if it is a directory.
      *
-     * @param recursive whether also what is in the directories in it
+     * @param recursive whether to include all descendants
      */
     public Event get(Api api, String path, boolean recursive, boolean current) {
         Look look = look(api, path, current);
@@ -75,7 +79,7 @@ public final class Tree {
         return new Event("get", top, null, look.revision());
     }
 
-    /** At the same revision. Keys come in the order of their bytes, a directory before what is in it. */
+    /** Adds a directory's contents at the same revision. Keys are sorted, so a directory precedes its contents. */
     private void fill(Api api, String path, ShownNode top, boolean recursive, long revision) {
         Map<String, ShownNode> dirs = new HashMap<>(Map.of(path, top));
         for (Node node : below(api, path, revision)) {
@@ -91,7 +95,7 @@ public final class Tree {
         }
     }
 
-    /** All that is in a directory at a revision, at any depth. */
+    /** Returns all descendants of a directory at a revision. */
     List<Node> below(Api api, String path, long revision) {
         RangeRequest below = paths.rangeBelow(path)
                 .setRevision(revision)

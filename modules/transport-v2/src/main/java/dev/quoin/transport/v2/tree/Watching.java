@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Waits for the next change of a node, or of what is in it. One change is one revision, however many keys it touched.
- */
+/** Waits for the next change of a node or its contents. One revision is one change, however many keys it touched. */
 public final class Watching {
-    /** As long as etcd lets a client wait; it then asks again. */
+    /** The watch timeout, as in etcd. The client then retries. */
     private static final long MOST_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
     private static final long ALMOST_MILLIS = 1000;
@@ -28,10 +26,10 @@ public final class Watching {
     }
 
     /**
-     * The first change from a revision on, or null where none comes in time.
+     * Returns the first change at or after a revision, or null on timeout.
      *
-     * @param since 0 for from now on
-     * @throws V2Error where the past that is asked for was compacted
+     * @param since the start revision, or 0 for now
+     * @throws V2Error if the revision has been compacted
      */
     public @Nullable Event next(Api api, String path, boolean recursive, long since) {
         WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
@@ -73,7 +71,8 @@ public final class Watching {
     }
 
     /**
-     * Of several keys it is the one that was written aloud; else the first that was deleted, which holds the others.
+     * Picks the event to report for one revision: the key whose write was not quiet, or else the first deleted key,
+     * which contains the others.
      */
     private @Nullable Event told(String path, List<dev.quoin.protocol.mvcc.Event> change) {
         Event deleted = null;
@@ -99,7 +98,9 @@ public final class Watching {
         return deleted;
     }
 
-    /** Also keys such as {@code /a-b} lie between {@code /a} and what is in it. */
+    /**
+     * Returns true for the path and its visible descendants. The key range also covers siblings such as {@code /a-b}.
+     */
     private static boolean isWithin(String path, String changed) {
         if (changed.equals(path)) {
             return true;

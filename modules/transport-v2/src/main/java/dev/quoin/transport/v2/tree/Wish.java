@@ -3,14 +3,14 @@ package dev.quoin.transport.v2.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client wants of a node.
+ * A client's request to modify a node.
  *
- * @param dir whether it means a directory
- * @param ttl seconds to live, null for ever
- * @param refresh whether only the time to live is to change
- * @param prevValue that the node must have; empty for any
- * @param prevIndex at which it must have been changed last; 0 for any
- * @param prevExist whether it must exist; null where that does not matter
+ * @param dir whether the node is a directory
+ * @param ttl the time to live in seconds, or null for no expiry
+ * @param refresh whether only the TTL changes
+ * @param prevValue the required current value; empty for any
+ * @param prevIndex the required modification index; 0 for any
+ * @param prevExist whether the node must exist; null for either
  */
 public record Wish(
         String path,
@@ -22,7 +22,7 @@ public record Wish(
         String prevValue,
         long prevIndex,
         @Nullable Boolean prevExist) {
-    /** Whether the node must have been what it is said to have been. */
+    /** Returns true if the request is conditional on the previous value or index. */
     public boolean compares() {
         return prevIndex > 0 || !prevValue.isEmpty();
     }

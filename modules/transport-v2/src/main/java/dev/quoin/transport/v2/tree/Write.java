@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A decision to write a node, and what the client is told when it succeeds. */
+/** A planned write of a node, and the event to return if it succeeds. */
 final class Write {
-    /** As many as fit into a transaction with the rest. */
+    /** The maximum number of descendants to rewrite, so that they fit in one transaction with the other operations. */
     private static final int MOST_ALONG = 100;
 
     private final Look look;
@@ -44,7 +44,7 @@ final class Write {
         conditions.addAll(look.unchanged());
     }
 
-    // ---- decisions, in etcd's order
+    // ---- planning, with etcd's order of checks
 
     static Write set(Look look, Wish wish) {
         requireNotRoot(look);
@@ -90,7 +90,11 @@ final class Write {
         }
     }
 
-    /** @throws V2Error saying which comparison fails */
+    /**
+     * Checks the request's previous value and index.
+     *
+     * @throws V2Error describing the comparison that failed
+     */
     static void requireEqual(Look look, Node node, Wish wish) {
         if (node.isDir()) {
             throw new V2Error(V2Error.NOT_FILE, wish.path(), look.revision());
@@ -106,13 +110,13 @@ final class Write {
         }
     }
 
-    // ---- carrying it out
+    // ---- execution
 
     void require(Compare condition) {
         conditions.add(condition);
     }
 
-    /** Takes along what is in a directory and has no end of its own. */
+    /** Includes the descendants that have no TTL of their own in this write. */
     void take(List<Node> below, Paths paths) {
         below.stream().filter(node -> node.entry().expires() == 0).forEach(along::add);
         if (along.size() > MOST_ALONG) {
@@ -121,7 +125,7 @@ final class Write {
                     wish.path() + " holds more than " + MOST_ALONG + " nodes: its end cannot be changed",
                     look.revision());
         }
-        // None of them was changed, and no other has come.
+        // Require that no descendant was modified or added.
         conditions.add(Compare.newBuilder()
                 .setKey(paths.below(wish.path()))
                 .setRangeEnd(paths.behind(wish.path()))
@@ -157,7 +161,10 @@ final class Write {
                 .build();
     }
 
-    /** Its own, or that of a directory above that ends earlier: what is in a directory ends with it. */
+    /**
+     * Returns a new lease for the node's TTL, or the lease of an ancestor that expires earlier, or 0. The contents of a
+     * directory expire with it.
+     */
     private long lease(Api api) {
         Node ending = look.endingAbove();
         Long ttl = wish.ttl();

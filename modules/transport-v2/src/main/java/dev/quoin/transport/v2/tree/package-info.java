@@ -1,4 +1,4 @@
-/** Files and directories of the v2 API, kept as keys of the v3 API. */
+/** The files and directories of the v2 API, stored as v3 keys. */
 @NullMarked
 package dev.quoin.transport.v2.tree;
 
