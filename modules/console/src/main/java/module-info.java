@@ -1,4 +1,4 @@
-/** The cluster and its keys in a browser. A plugin: it provides, and exports nothing. */
+/** A web console for the cluster and its keys. A plugin that exports no packages. */
 module dev.quoin.console {
     requires static org.jspecify;
     requires com.google.protobuf;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what is behind a path: a file of the page, or data for it. */
+/** Routes the console's paths to static files and data endpoints. */
 final class ConsolePages implements Pages {
     private static final String ROOT = "/console";
     private static final String FOLDER = "/console/";
@@ -66,7 +66,7 @@ final class ConsolePages implements Pages {
         };
     }
 
-    /** For people who know the address of the node and nothing else. */
+    /** Serves a link to the console, for users who know only the member's address. */
     private static void front(PageRequest request, Consumer<Page> answer) {
         answer.accept(
                 request.method().equals("GET") || request.method().equals("HEAD")
@@ -79,7 +79,7 @@ final class ConsolePages implements Pages {
                         : Page.onlyAllowed("GET"));
     }
 
-    /** Who the browser is by its certificate or by the token of an authentication provider: how, and the name. */
+    /** Responds with the browser's authentication method and user name, from its certificate or a provider's token. */
     private static void who(PageRequest request, Consumer<Page> answer) {
         var identity = request.client().identity().get();
         String name = URLEncoder.encode(identity.name(), StandardCharsets.UTF_8).replace("+", "%20");

@@ -11,7 +11,7 @@ import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.util.stream.Collectors;
 
-/** The transport {@code console}: a page at {@code /console/}, switched on by {@code --console}. */
+/** Provides the {@code console} transport: a web page at {@code /console/}, enabled by {@code --console}. */
 public final class ConsoleProvider implements PagesProvider {
     private static final String CONSOLE = "console";
     private static final Logger LOG = System.getLogger(ConsoleProvider.class.getName());
@@ -35,7 +35,7 @@ public final class ConsoleProvider implements PagesProvider {
 
     @Override
     public Pages pages(ConfigValues config, ClientTransportContext context) {
-        // Chosen by --transport=console, the flag need not be given too.
+        // If --transport=console selects this provider, --console is not required.
         if (config.isGiven(CONSOLE) && !config.flag(CONSOLE)) {
             return Pages.NONE;
         }

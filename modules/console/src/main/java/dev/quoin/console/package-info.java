@@ -1,4 +1,4 @@
-/** The console: its flag, and which path leads where. */
+/** The console's provider, flag and routing. */
 @NullMarked
 package dev.quoin.console;
 

@@ -16,13 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** What the page loads is there, comes from the member alone, and is guarded. */
+/** Tests that the console's files exist, load only from the member, and have a security policy. */
 class AppTest {
     private static final Pattern IMPORT = Pattern.compile("(?:from|import) ?\"([./][^\"\\s]*)\"");
     private static final Pattern LINK = Pattern.compile("(?:src|href)=\"([^\"#]+)\"");
 
     @Test
-    void everyFileThatAnotherNamesIsThere() throws InterruptedException {
+    void everyReferencedFileExists() throws InterruptedException {
         Set<String> seen = new LinkedHashSet<>();
         Deque<String> open = new ArrayDeque<>(List.of("/console/"));
         try (Visitor visitor = new Visitor(new TestApi(), Pages.NONE)) {
@@ -52,7 +52,7 @@ class AppTest {
     }
 
     @Test
-    void aPolicyKeepsOthersOut() throws InterruptedException {
+    void setsContentSecurityPolicy() throws InterruptedException {
         try (Visitor visitor = new Visitor(new TestApi(), Pages.NONE)) {
             Page page = visitor.ask("GET", "/console/", new byte[0]);
             assertThat(page.headers().get("Content-Security-Policy"))

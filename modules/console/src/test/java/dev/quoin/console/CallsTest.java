@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A browser gets messages as they are encoded, and nobody else's page gets any. */
+/** Tests that the console receives raw messages, and that other sites are refused. */
 class CallsTest {
     private static final String CALL = "/console/call";
     private static final String FAILING = "/quoin.test.Kit/Fail";
@@ -29,7 +29,7 @@ class CallsTest {
                     .streaming(TWICE, MethodKind.BIDIRECTIONAL, Twice::new),
             Pages.NONE);
 
-    /** Answers with its request two times, and stays open. */
+    /** Echoes its request twice, and stays open. */
     private final class Twice implements CallListener {
         private final Call call;
 
@@ -58,7 +58,7 @@ class CallsTest {
     }
 
     @Test
-    void answersWithTheMessageOrTheError() throws InterruptedException {
+    void respondsWithMessageOrError() throws InterruptedException {
         assertThat(visitor.ask("POST", CALL + TestApi.ECHO, bytes("hello")).body())
                 .isEqualTo(bytes("hello"));
         Page refused = visitor.ask("POST", CALL + FAILING, new byte[0]);
@@ -80,7 +80,7 @@ class CallsTest {
     }
 
     @Test
-    void readsAStreamPieceByPiece() throws InterruptedException {
+    void readsStreamIncrementally() throws InterruptedException {
         String number = text(visitor.ask("POST", "/console/open" + TWICE, bytes("ab")));
         ByteBuffer all = ByteBuffer.allocate(12);
         while (all.hasRemaining()) {

@@ -22,7 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Asks the pages of a console as a browser does, on an event loop. */
+/** Requests console pages as a browser does, on an event loop. */
 final class Visitor implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 30;
 
@@ -35,7 +35,7 @@ final class Visitor implements AutoCloseable {
                 new ClientTransportContext(List.of(), api, new Nobody(), TransportHarness.LIMITS, operational));
     }
 
-    /** Sets a header of the requests from now on; null for none. */
+    /** Sets a header for subsequent requests, or removes it if the value is null. */
     Visitor header(String name, String value) {
         headers.put(name, value);
         return this;

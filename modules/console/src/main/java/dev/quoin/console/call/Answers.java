@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The pages that calls are answered with: messages as they are, errors as a code and a text. */
+/** Builds the responses to console calls: raw protobuf messages, or an error code and text. */
 final class Answers {
     private static final String MESSAGE = "application/x-protobuf";
     private static final String CODE = "X-Quoin-Code";
@@ -22,9 +22,9 @@ final class Answers {
     }
 
     /**
-     * Messages of a stream, each behind its length in four bytes.
+     * Returns a batch of stream messages, each with a 4-byte length prefix.
      *
-     * @param over whether these are the last
+     * @param over whether the stream ends with this batch
      */
     static Page messages(Collection<byte[]> messages, boolean over) {
         ByteBuffer body = ByteBuffer.allocate(messages.stream()
@@ -36,12 +36,12 @@ final class Answers {
         return new Page(200, MESSAGE, headers, body.array());
     }
 
-    /** A short text for the page's own use. */
+    /** Returns a short text for the console's scripts. */
     static Page text(String text) {
         return Page.of(200, "text/plain; charset=utf-8", Guard.DATA, text);
     }
 
-    /** An error of the API. One status does for all: the page goes by the code. */
+    /** Returns an API error. All errors use one HTTP status, because the console reads the code from a header. */
     static Page failure(StatusCode code, String text) {
         Map<String, String> headers = new HashMap<>(Guard.DATA);
         headers.put(CODE, code.name());

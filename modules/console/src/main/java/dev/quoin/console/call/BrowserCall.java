@@ -10,11 +10,11 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all calls for browsers have in common: who asks, by token or by certificate. Both count here, because requests
- * of other pages do not come this far.
+ * The base class of browser calls. Identifies the caller by token or by certificate. Certificates are safe to accept
+ * here, because cross-origin requests have already been refused.
  */
 abstract class BrowserCall implements Call {
-    /** With this header the core takes no user from the certificate of the connection. */
+    /** If this header is present, the core does not take the user from the connection's certificate. */
     private static final String BY_GATEWAY = "grpcgateway-accept";
 
     private final String method;
@@ -80,7 +80,7 @@ abstract class BrowserCall implements Call {
         send(whole.flip());
     }
 
-    /** The bytes of a message, not copied where they are an array of their own. */
+    /** Returns the bytes of a message, without a copy if it spans its whole backing array. */
     static byte[] bytes(ByteBuffer message) {
         if (message.hasArray() && message.remaining() == message.array().length) {
             return message.array();

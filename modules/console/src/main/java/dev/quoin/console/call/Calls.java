@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The API for the console's page, message by message as it is encoded, so that keys and values need no other form:
- * {@code call/SERVICE/METHOD} asks and answers, {@code open/SERVICE/METHOD} begins a stream and tells its number,
- * {@code read/NUMBER} and {@code close/NUMBER} go on with it. Safe for use by any thread.
+ * Exposes the API to the console as raw protobuf messages, so that keys and values need no other encoding.
+ * {@code call/SERVICE/METHOD} makes a unary call. {@code open/SERVICE/METHOD} opens a stream and returns its ID, which
+ * {@code read/NUMBER} and {@code close/NUMBER} take. Thread-safe.
  */
 public final class Calls {
     private static final String CALL = "call/";
@@ -33,13 +33,13 @@ public final class Calls {
     private final SecureRandom random = new SecureRandom();
     private final Map<String, OpenStream> streams = new ConcurrentHashMap<>();
 
-    /** Passes calls on to the methods of a context. */
+    /** Creates endpoints that forward calls to the methods of a context. */
     public Calls(ClientTransportContext context) {
         api = context.handler();
         maxBodyBytes = context.limits().maxMessageBytes();
     }
 
-    /** The handler of a path below the console's, or null. */
+    /** Returns the handler for a path relative to the console's, or null. */
     public @Nullable PageHandler page(String path) {
         if (path.startsWith(CALL)) {
             return api.method(path.substring(CALL.length() - 1)) instanceof ApiMethod.Unary method
@@ -67,7 +67,7 @@ public final class Calls {
         void of(OpenStream stream, Consumer<Page> answer);
     }
 
-    /** Whoever knows a stream's number may go on with it: nobody can guess one. */
+    /** Returns a handler for an open stream. The stream ID is the only credential, so it must be unguessable. */
     private PageHandler ofStream(String number, Use use) {
         return (request, answer) -> {
             OpenStream stream = streams.get(number);

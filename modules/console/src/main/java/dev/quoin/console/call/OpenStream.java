@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream that a browser reads piece by piece: each read takes what has come, or waits for something to come. It ends
- * when nobody has read for a while. Safe for use by any thread.
+ * A stream that a browser reads by long polling: each read returns the queued messages, or waits for some. The stream
+ * ends after an idle timeout without reads. Thread-safe.
  */
 final class OpenStream extends BrowserCall {
     private static final long MOST_BYTES = 1 << 20;
@@ -38,12 +38,16 @@ final class OpenStream extends BrowserCall {
     private @Nullable Consumer<Page> reader;
     private int reads;
 
-    /** Of the event loop alone, like the listener. */
+    /** Event loop only, like the listener. */
     private byte @Nullable [] request;
 
     private @Nullable CallListener listener;
 
-    /** @param gone runs when the stream is over and its end is told */
+    /**
+     * Creates a stream that is not open yet.
+     *
+     * @param gone runs after the stream has ended and its end has been reported
+     */
     OpenStream(String method, PageRequest opening, Room room, Runnable gone) {
         super(method, opening);
         this.room = room;
@@ -51,7 +55,7 @@ final class OpenStream extends BrowserCall {
         this.request = opening.body();
     }
 
-    /** Begins; on the event loop. */
+    /** Starts the call. Event loop only. */
     void open(StreamHandler handler) {
         endIfIdle(0);
         guarded(() -> listener = handler.open(this));
@@ -65,7 +69,7 @@ final class OpenStream extends BrowserCall {
         }
     }
 
-    /** There is one request, and it goes out once the handler asks for it. */
+    /** Delivers the single request message once the handler asks for it. */
     @Override
     public void request(int messages) {
         loop().execute(() -> guarded(this::deliver));
@@ -123,7 +127,7 @@ final class OpenStream extends BrowserCall {
 
     // ---- the browser's side
 
-    /** Answers with what has come; an earlier read that still waits gets nothing. */
+    /** Responds with the queued messages. An earlier read that is still waiting gets an empty response. */
     void read(Consumer<Page> answer) {
         Consumer<Page> earlier;
         int number;
@@ -205,7 +209,7 @@ final class OpenStream extends BrowserCall {
         });
     }
 
-    /** Nobody reads any more. */
+    /** Cancels the stream after the browser has stopped reading. */
     void cancel() {
         synchronized (this) {
             if (cancelled) {

@@ -2,7 +2,7 @@ package dev.quoin.console.call;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts the bytes of answers that wait for browsers, so that they stay few. Safe for use by any thread. */
+/** The memory budget for responses that are waiting for browsers. Thread-safe. */
 final class Room {
     private static final long MOST = 32 << 20;
 
@@ -16,7 +16,7 @@ final class Room {
         taken.addAndGet(-bytes);
     }
 
-    /** Whether more may be put together. */
+    /** Returns true if the budget allows more responses to be built. */
     boolean isLeft() {
         return taken.get() < MOST;
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One method with one answer: the body of the request is its message, and so is the body of the answer. */
+/** Serves one unary method. The request body and the response body are the protobuf messages. */
 final class UnaryPage implements PageHandler {
     private final ApiMethod.Unary method;
     private final int maxBodyBytes;
@@ -84,7 +84,9 @@ final class UnaryPage implements PageHandler {
                             : Answers.failure(code, message));
         }
 
-        /** A long answer is refused when there is no room for it: the page asks for less at a time. */
+        /**
+         * Returns false if the budget is exhausted. A large response is then refused, and the console requests less.
+         */
         @Override
         public boolean isReady() {
             return room.isLeft();
@@ -92,7 +94,7 @@ final class UnaryPage implements PageHandler {
 
         @Override
         public void request(int messages) {
-            // The message of a unary call comes by itself.
+            // The request message of a unary call is delivered automatically.
         }
 
         @Override

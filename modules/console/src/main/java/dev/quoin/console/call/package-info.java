@@ -1,4 +1,4 @@
-/** Calls of the browser, passed on to this member as a transport does it. */
+/** Forwards browser calls to this member's API, as a transport does. */
 @NullMarked
 package dev.quoin.console.call;
 

@@ -8,8 +8,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts a server whom one of two others trusts. A port that asks clients for no certificate names no authority of its
- * own, so that only the members' port says who signs this cluster's certificates.
+ * Trusts a server that either of two trust managers trusts. A client port that does not request client certificates has
+ * no CA configured, so only the peer port identifies the cluster's CA.
  */
 final class EitherTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager first;

@@ -5,17 +5,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Sums of metrics, read from the text that {@code /metrics} answers with. */
+/** Sums metrics from the text format of {@code /metrics}. */
 final class Figures {
     private static final String BOUND = "le=\"";
 
     private Figures() {}
 
     /**
-     * Adds up every series of a metric. The buckets of a distribution stay apart: they are named by the metric, a blank
-     * and their upper bound.
+     * Sums all series of each metric. Histogram buckets are summed separately, under the metric name, a space and their
+     * upper bound.
      *
-     * @param names the metrics that are wanted
+     * @param names the metrics to include
      */
     static Map<String, Double> sums(byte[] text, Set<String> names) {
         Map<String, Double> sums = new HashMap<>();

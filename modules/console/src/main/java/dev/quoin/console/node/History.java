@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Remembers what this member counted during the last ten minutes, so that rates and latencies can be shown to whoever
- * opens the page just then. It reads {@code /metrics} of its own node. Safe for use by any thread.
+ * Samples this member's {@code /metrics} and keeps the last 10 minutes, so that the console can show rates and
+ * latencies as soon as it is opened. Thread-safe.
  */
 public final class History implements PageHandler {
     private static final int SECONDS = 10;
@@ -39,7 +39,7 @@ public final class History implements PageHandler {
         this.metrics = metrics;
     }
 
-    /** Begins to remember, for as long as the process lives. */
+    /** Starts sampling, for the lifetime of the process. */
     public static History begin(PageHandler metrics) {
         History history = new History(metrics);
         SOON.execute(history::look);
@@ -74,7 +74,7 @@ public final class History implements PageHandler {
                         : Page.onlyAllowed("GET"));
     }
 
-    /** The moments, and for each figure what it stood at; names need no escapes. */
+    /** Returns the sample times and each metric's values as JSON. The names need no escaping. */
     private synchronized String json() {
         Set<String> names = new TreeSet<>();
         samples.forEach(sample -> names.addAll(sample.sums.keySet()));

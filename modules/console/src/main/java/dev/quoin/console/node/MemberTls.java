@@ -15,8 +15,8 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the client that asks other members, with the certificates that this member has on its port for clients. When
- * they change, so does the client. Safe for use by any thread.
+ * Builds the HTTP client for requests to other members, with the certificates of this member's client port. The client
+ * is rebuilt if they change. Thread-safe.
  */
 final class MemberTls {
     private static final Duration CONNECT = Duration.ofSeconds(2);
@@ -57,7 +57,10 @@ final class MemberTls {
         return builder.sslContext(context(material, trust(material, peers))).build();
     }
 
-    /** Members with {@code --peer-auto-tls} trust anybody, and name no authority. A user's login is not for anybody. */
+    /**
+     * Returns the trust manager. Ignores peer trust that names no CA, as with {@code --peer-auto-tls}: it accepts any
+     * certificate, and a user's credentials must not be sent to an unverified server.
+     */
     static TrustManager trust(TlsMaterial material, @Nullable TlsMaterial peers) {
         return peers == null || peers.servers().getAcceptedIssuers().length == 0
                 ? material.servers()

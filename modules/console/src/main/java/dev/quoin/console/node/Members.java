@@ -23,8 +23,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other members on behalf of the page, which may ask no other host itself: {@code member/ID/WHAT}. Where a member
- * is, the cluster says, and not the request; and only some addresses can be asked for. Safe for use by any thread.
+ * Proxies {@code member/ID/WHAT} to another member, because the console page may not contact other hosts. The address
+ * comes from the member list, never from the request, and only a fixed set of paths is allowed. Thread-safe.
  */
 public final class Members {
     private static final String MEMBER = "member/";
@@ -33,7 +33,7 @@ public final class Members {
     private static final String JSON = "application/json";
     private static final String MESSAGE = "application/x-protobuf";
 
-    /** What can be asked, and where other members have it. */
+    /** The allowed operations, and their endpoints on other members. */
     private static final Map<String, Way> WAYS = Map.of(
             "metrics", new Way("GET", "/metrics", ""),
             "history", new Way("GET", "/console/history", ""),
@@ -46,13 +46,17 @@ public final class Members {
 
     private record Way(String method, String path, String type) {}
 
-    /** @param calls finds this member's own API, as the page gets it */
+    /**
+     * Creates the proxy.
+     *
+     * @param calls looks up this member's API endpoints, as the console sees them
+     */
     public Members(ClientTransportContext context, Function<String, @Nullable PageHandler> calls) {
         this.calls = calls;
         tls = new MemberTls(context.authenticator());
     }
 
-    /** The handler of a path below the console's, or null. */
+    /** Returns the handler for a path relative to the console's, or null. */
     public @Nullable PageHandler page(String path) {
         String[] parts =
                 path.startsWith(MEMBER) ? path.substring(MEMBER.length()).split("/", 2) : new String[0];
@@ -85,7 +89,7 @@ public final class Members {
                 answer.accept(unknown());
                 return;
             }
-            // As the user who asks: who may not see the members may not ask them either.
+            // List the members as the requesting user, so that a user who may not list them cannot query them either.
             PageRequest question = new PageRequest(
                     "POST", request.path(), Map.of(), request.headers(), request.loop(), new byte[0], request.client());
             list.serve(question, page -> {

@@ -1,4 +1,4 @@
-/** What the page shows of members beyond the answers of the API. */
+/** Member data that the console shows in addition to API responses. */
 @NullMarked
 package dev.quoin.console.node;
 

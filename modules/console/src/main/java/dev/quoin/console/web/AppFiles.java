@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The files of the page, out of this plugin's jar. Each is read once. Safe for use by any thread. */
+/** Serves the console's static files from this plugin's jar. Each file is read once. Thread-safe. */
 public final class AppFiles {
     private static final Pattern NAME = Pattern.compile("([A-Za-z0-9-]+/)*[A-Za-z0-9-]+(\\.[a-z]+)+");
     private static final Map<String, String> TYPES = Map.of(
@@ -20,13 +20,13 @@ public final class AppFiles {
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
 
-    /** Nothing but this member's own files and answers, whatever a key or a value holds. */
+    /** The content security policy. It allows only this member's resources, whatever a key or value contains. */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
             + " require-trusted-types-for 'script'; trusted-types lit-html";
 
     private static final Map<String, String> HEADERS = Map.of(
-            // After an update of the node, a browser must not mix old files with new ones.
+            // After an upgrade of the member, a browser must not mix old files with new ones.
             "Cache-Control", "no-cache",
             "Content-Security-Policy", POLICY,
             "Cross-Origin-Opener-Policy", "same-origin",
@@ -37,7 +37,7 @@ public final class AppFiles {
 
     private final Map<String, Page> known = new ConcurrentHashMap<>();
 
-    /** The handler of a file, or null where there is no such file. */
+    /** Returns the handler for a file, or null if there is no such file. */
     public @Nullable PageHandler file(String name) {
         return NAME.matcher(name).matches() && AppFiles.class.getResource("app/" + name) != null
                 ? (request, answer) -> serve(name, request, answer)

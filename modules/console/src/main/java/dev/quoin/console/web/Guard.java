@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Lets the console's own page in and no other. A foreign page can make a browser send requests that carry the user's
- * certificate, but none with a header that the answer to the browser's preflight does not allow. This is such a header.
+ * Protects against cross-site requests. Another site can make a browser send requests with the user's certificate, but
+ * not with a header that the preflight response does not allow. This guard requires such a header.
  *
- * @param handler gets what is let in
+ * @param handler receives the admitted requests
  */
 public record Guard(PageHandler handler) implements PageHandler {
     /** The header that every request for data must have, in lower case. */
     public static final String HEADER = "x-quoin-console";
 
-    /** The header by which the console of one member asks another. It shows its own certificate, and not the user's. */
+    /** Marks a request proxied by another member's console, which presents its own certificate and not the user's. */
     public static final String FORWARDED = "x-quoin-forwarded";
 
-    /** Headers of answers that hold data. */
+    /** The headers of data responses. */
     public static final Map<String, String> DATA = Map.of(
             "Cache-Control", "no-store",
             "Cross-Origin-Resource-Policy", "same-origin",
@@ -32,7 +32,7 @@ public record Guard(PageHandler handler) implements PageHandler {
 
     @Override
     public void serve(PageRequest request, Consumer<Page> answer) {
-        // Only browsers send the second one, and only where they trust the connection.
+        // Only browsers send Sec-Fetch-Site, and only on connections that they consider secure.
         String site = request.headers().apply("sec-fetch-site");
         boolean foreign = site != null && !site.equals("same-origin");
         if (foreign || request.headers().apply(HEADER) == null) {

@@ -1,4 +1,4 @@
-/** The page's files, and how a browser guards them. */
+/** The console's static files and browser security policy. */
 @NullMarked
 package dev.quoin.console.web;
 

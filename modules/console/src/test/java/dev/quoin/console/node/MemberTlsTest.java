@@ -38,7 +38,7 @@ class MemberTlsTest {
     }
 
     @Test
-    void theAuthoritiesOfBothPortsCount() {
+    void trustsAuthoritiesOfBothPorts() {
         TlsMaterial own = trusting(clients);
         TlsMaterial peers = trusting(members);
         assertThatCode(() -> check(own, peers, clients)).doesNotThrowAnyException();
@@ -48,7 +48,7 @@ class MemberTlsTest {
     }
 
     @Test
-    void aPortThatTrustsAnybodyVouchesForNobody() {
+    void ignoresPeerTrustWithoutAuthority() {
         TlsMaterial own = trusting(clients);
         TlsMaterial auto =
                 new TlsMaterial(own.own(), own.own(), own.certificates(), new Anybody(), new Anybody(), own.rules(), 1);
