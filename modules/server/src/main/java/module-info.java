@@ -1,8 +1,8 @@
 /**
- * The program around the core: configuration, plugin loading, logging. Its name stands in the options of programs that
- * run a node inside themselves, {@code --enable-native-access} for example.
+ * The server around the core: configuration, plugin loading and logging. Programs that embed a node use this module's
+ * name in JVM options such as {@code --enable-native-access}.
  */
-@SuppressWarnings("module") // one that is exported to is built later
+@SuppressWarnings("module") // an export target is built later
 module dev.quoin.distribution {
     requires static org.jspecify;
     // The launcher brings these; a program that runs a node inside itself has logging of its own.

@@ -25,14 +25,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The entry that {@code bin/quoin} starts. */
+/** The entry point that {@code bin/quoin} starts. */
 public final class Main {
     private static final int USAGE = 2;
     private static final int FAILED = 1;
 
     private Main() {}
 
-    /** Runs a node, or answers a question about this distribution. */
+    /** Runs a node or a subcommand. */
     public static void main(String[] arguments) {
         try {
             run(List.of(arguments));
@@ -64,12 +64,12 @@ public final class Main {
         NodeProcess.run(settings, plugins);
     }
 
-    /** Scripts look for a flag in what {@code etcd --help} prints, which is all of them. */
+    /** Returns true if invoked as {@code etcd}. Scripts expect {@code etcd --help} to list every flag. */
     private static boolean asEtcd() {
         return System.getProperty("quoin.called", "").equals("etcd");
     }
 
-    /** Whether the first argument is a command, which then has run. */
+    /** Runs the named subcommand. Returns false if there is no such subcommand. */
     private static boolean command(String name, List<String> arguments, PluginCatalog plugins, Path home) {
         switch (name) {
             case "plugins" -> PluginsCommand.run(PluginFolders.withoutFlag(arguments), plugins, home, out());

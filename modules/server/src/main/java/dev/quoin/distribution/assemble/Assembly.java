@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code quoin assemble}. */
+/** Implements {@code quoin assemble}. */
 public final class Assembly {
     private static final String PROGRAM = "quoin assemble";
 
@@ -27,7 +27,7 @@ public final class Assembly {
         this.uncompressed = given.on("uncompressed");
     }
 
-    /** The command line, and what it does. */
+    /** Returns the command definition. */
     public static Command command(Path home, PluginCatalog plugins, PrintStream out) {
         return new Command(
                         "assemble",
@@ -49,7 +49,7 @@ public final class Assembly {
                 .does(arguments -> new Assembly(new ToolArguments(arguments).upTo(0)).run(home, plugins, out));
     }
 
-    /** Reads the arguments behind {@code assemble}, and makes the distribution. */
+    /** Parses the arguments after {@code assemble} and builds the distribution. */
     public static void run(List<String> words, Path home, PluginCatalog plugins, PrintStream out) {
         Command command = command(home, plugins, out);
         ToolArguments.read(command, PROGRAM, words).run(out);
@@ -92,7 +92,7 @@ public final class Assembly {
         Sizes.print(folder, out);
     }
 
-    /** What lies in the folder of plugins, with all that each brings. */
+    /** Returns the parts in the plugin directory, each with its providers. */
     private static List<Part> parts(Path folder, PluginCatalog plugins) {
         plugins.complete();
         Map<Path, List<FoundProvider>> parts = new LinkedHashMap<>();

@@ -13,7 +13,7 @@ import java.util.List;
  * this command on a JDK.
  */
 record Jdk(Path home) {
-    /** The one that runs this process. */
+    /** Returns the JDK that runs this process. */
     static Jdk running() {
         Jdk jdk = new Jdk(Path.of(System.getProperty("java.home")));
         if (!Files.isExecutable(jdk.home.resolve("bin/jlink"))) {
@@ -23,7 +23,7 @@ record Jdk(Path home) {
         return jdk;
     }
 
-    /** Says whether this machine can run a program that may be for another: by itself, or by an emulator. */
+    /** Returns true if this machine can run the program, natively or through an emulator. */
     static boolean runs(Path program) {
         try {
             run(program.toString(), "-version");
@@ -34,10 +34,10 @@ record Jdk(Path home) {
     }
 
     /**
-     * Runs one of its tools.
+     * Runs a JDK tool.
      *
-     * @return what it said
-     * @throws ConfigException with what it said, when it fails
+     * @return the tool's output
+     * @throws ConfigException with the last line of output, if the tool fails
      */
     String run(String tool, List<String> arguments) throws IOException {
         List<String> words =

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Lays the licences and notices that a jar brings beside those of the others, where people look for them. */
+/** Copies a jar's licences and notices to the distribution's licence directory. */
 final class Licences {
     private static final Pattern TEXT = Pattern.compile("(META-INF/)?(license/)?(LICENSE|NOTICE|about)[^/]*");
 

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** A processor that Quoin runs on under Linux. */
+/** A CPU architecture that Quoin supports on Linux. */
 enum Machine {
     X86_64(62, "/lib64/ld-linux-x86-64.so.2"),
     AARCH64(183, "/lib/ld-linux-aarch64.so.1");
 
     private static final byte[] MAGIC = {0x7f, 'E', 'L', 'F'};
 
-    /** Where the header of a native file has the code of its processor, in two bytes. */
+    /** Offset of the 2-byte architecture code in an ELF header. */
     private static final int CODE_AT = 18;
 
     private final int code;
@@ -25,7 +25,7 @@ enum Machine {
         this.linker = linker;
     }
 
-    /** Returns the machine that a native file is for; none for files of other systems and processors. */
+    /** Returns the architecture of a native file, or empty if its operating system or CPU is unsupported. */
     static Optional<Machine> of(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] head = in.readNBytes(CODE_AT + 2);
@@ -39,18 +39,18 @@ enum Machine {
         }
     }
 
-    /** Returns the machine that a Java is for; none where it is not for Linux. */
+    /** Returns the architecture of a Java installation, or empty if it is not for Linux. */
     static Optional<Machine> ofJava(Path home) throws IOException {
         Path library = home.resolve("lib/server/libjvm.so");
         return Files.exists(library) ? of(library) : Optional.empty();
     }
 
-    /** The parts of the system that have to be there before any program starts. */
+    /** Returns the path of the dynamic linker, without which no program starts. */
     String linker() {
         return linker;
     }
 
-    /** Its name as {@code uname -m} prints it. */
+    /** Returns the name that {@code uname -m} prints. */
     @Override
     public String toString() {
         return this == X86_64 ? "x86_64" : "aarch64";

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The files of a new distribution that depend on the machine it is for: the Java runtime, and native libraries.
+ * The architecture-dependent files of a new distribution: the Java runtime and native libraries.
  *
  * @param folder the distribution
- * @param java a Java for another machine; an empty path where it is for this one
+ * @param java the Java installation for another machine, or an empty path to target this machine
  */
 record MachineFiles(Path folder, Path java, boolean uncompressed) {
     boolean isForeign() {
         return !java.toString().isEmpty();
     }
 
-    /** An archive has the native libraries of its own machine alone, so it cannot make a distribution for another. */
+    /** Checks that the target's native libraries exist. A release archive has them for one architecture only. */
     void requireLibraries(Path home) throws IOException {
         if (!isForeign()) {
             return;
@@ -34,7 +34,11 @@ record MachineFiles(Path folder, Path java, boolean uncompressed) {
                 + ", and this distribution has no native libraries for it: assemble from the tree that a build leaves");
     }
 
-    /** @param added plugins that no distribution holds */
+    /**
+     * Creates the runtime and selects the native libraries.
+     *
+     * @param added third-party plugins
+     */
     void make(Jdk jdk, PartSet set, List<Path> added) throws IOException {
         RuntimeImage runtime = new RuntimeImage(folder, jdk);
         if (isForeign()) {

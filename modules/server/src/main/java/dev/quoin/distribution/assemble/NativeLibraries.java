@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The native libraries of a new distribution, made as small as they can be. */
+/** Minimizes the native libraries of a new distribution. */
 record NativeLibraries(Path home) {
     private static final String TLS = "libnetty_tcnative";
 
-    /** Without authentication nobody gives a listener a certificate, so the library for TLS has nothing to do. */
+    /**
+     * Removes the TLS library if there is no authentication plugin, because no listener can then have a certificate.
+     */
     void choose(PartSet set) throws IOException {
         if (set.parts().stream()
                 .anyMatch(part -> part.provided(Kind.AUTH).findAny().isPresent())) {
@@ -26,7 +28,7 @@ record NativeLibraries(Path home) {
         }
     }
 
-    /** Removes those of other machines. */
+    /** Removes the libraries for other architectures. */
     void keep(Machine machine) throws IOException {
         for (Path library : in(home)) {
             if (!Machine.of(library).equals(Optional.of(machine))) {
@@ -35,7 +37,7 @@ record NativeLibraries(Path home) {
         }
     }
 
-    /** Takes out the names of functions inside, which only debuggers read, where the machine has the tool for it. */
+    /** Strips debug symbols, if {@code strip} is installed. */
     void strip() throws IOException {
         Optional<Path> tool = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(folder -> Path.of(folder, "strip"))

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The needs of a distribution's own runtime: a line for the launcher, which says so in words where it is missing. The
- * version of glibc stands in it only where it is newer than that of any system in use.
+ * Records the system requirements of the bundled runtime, so that the launcher can explain an unmet one. The glibc
+ * version is recorded only if it is newer than the oldest version in common use.
  */
 record Needs(Path home) {
     private static final Pattern GLIBC = Pattern.compile("GLIBC_2\\.(\\d{1,3})");

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The files of a new distribution. All have one time, so that the same parts make the same archive, and start caches
- * know the jars again.
+ * The files of a new distribution. All get the same timestamp, so that archives are reproducible and AOT caches still
+ * recognize the jars.
  */
 final class NewTree {
     private static final FileTime TIME = FileTime.from(Instant.parse("2025-01-01T00:00:00Z"));
@@ -29,14 +29,18 @@ final class NewTree {
     private final Path to;
     private final boolean uncompressed;
 
-    /** @param uncompressed whether jars lose their compression */
+    /**
+     * Prepares a copy.
+     *
+     * @param uncompressed whether to store jars without compression
+     */
     NewTree(Path from, Path to, boolean uncompressed) {
         this.from = from;
         this.to = to;
         this.uncompressed = uncompressed;
     }
 
-    /** Refuses a folder that holds something. */
+    /** Creates the output directory, which must be empty if it exists. */
     void create() throws IOException {
         Files.createDirectories(to);
         try (Stream<Path> files = Files.list(to)) {
@@ -71,7 +75,7 @@ final class NewTree {
                 .map(Part::folder)
                 .filter(plugins::isShipped)
                 .toList();
-        // The order is that of the old list, because it names the start cache.
+        // Keep the original order, because the name of the AOT cache depends on it.
         Files.write(
                 to.resolve("lib/shipped-plugins"),
                 Files.readAllLines(from.resolve("lib/shipped-plugins")).stream()
@@ -87,7 +91,7 @@ final class NewTree {
                         .toList());
     }
 
-    /** Puts the defaults of these parts into the configuration file, whose comments show what holds without it. */
+    /** Updates the commented-out defaults in the configuration file. */
     private void show(Map<String, String> defaults) throws IOException {
         Path file = to.resolve("conf/quoin.yaml");
         String text = Files.readString(file);
@@ -98,7 +102,7 @@ final class NewTree {
         Files.writeString(file, text.replaceAll("(?m)^(#[a-z-]+: )\\[([a-z0-9-]+)]$", "$1$2"));
     }
 
-    /** Copies a file or a folder; what is made for one distribution or one choice alone stays behind. */
+    /** Copies a file or directory, except for files that are generated for each distribution. */
     private void copy(Path source, Path target) throws IOException {
         Files.walkFileTree(source, new SimpleFileVisitor<>() {
             @Override
@@ -127,12 +131,12 @@ final class NewTree {
         });
     }
 
-    /** Whether a folder has the licences of a jar, which are taken from the jar itself. */
+    /** Returns true if the directory holds a jar's licences, which are extracted from the jar instead of copied. */
     private boolean isOfJar(Path folder) {
         return from.resolve("licences").equals(folder.getParent());
     }
 
-    /** Gives all files their time. */
+    /** Sets the fixed timestamp on all files. */
     void stamp() throws IOException {
         try (Stream<Path> files = Files.walk(to)) {
             for (Path file : files.filter(f -> !Files.isSymbolicLink(f)).toList()) {

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A plugin as it lies in {@code plugins/}: a folder or a jar.
+ * A plugin in {@code plugins/}: a directory or a jar.
  *
- * @param provides what it brings; one part may bring several providers
+ * @param provides the providers that it contains
  */
 record Part(Path path, List<FoundProvider> provides) {
-    /** The names by which it is chosen, for example {@code backend-lmdb}. */
+    /** Returns the names that select this part, for example {@code backend-lmdb}. */
     List<String> names() {
         return provides.stream()
                 .map(found -> found.kind().flag() + "-" + found.name())
                 .toList();
     }
 
-    /** The names of its providers of a kind. */
+    /** Returns the names of its providers of the given kind. */
     Stream<String> provided(Kind kind) {
         return provides.stream().filter(found -> found.kind() == kind).map(FoundProvider::name);
     }

@@ -18,17 +18,17 @@ import java.util.stream.Collectors;
  * @param client whether quoinctl is among them
  */
 record PartSet(List<Part> parts, boolean client) {
-    /** The command line client is no plugin, but can be left out like one. */
+    /** The command-line client is not a plugin, but is optional like one. */
     static final String CLIENT = "quoinctl";
 
     private static final String ALL = "all";
     private static final List<Kind> NEEDED = List.of(Kind.BACKEND, Kind.CONSENSUS, Kind.TRANSPORT);
 
     /**
-     * Finds the parts with some names.
+     * Selects parts by name.
      *
-     * @param added parts that are taken without being named
-     * @throws ConfigException for a name that no part has, and for parts that cannot serve together
+     * @param added parts that are always included
+     * @throws ConfigException if a name is unknown or a required kind of plugin is missing
      */
     static PartSet choose(Collection<String> names, List<Part> known, List<Part> added) {
         Set<Part> chosen = new LinkedHashSet<>();
@@ -73,8 +73,8 @@ record PartSet(List<Part> parts, boolean client) {
     }
 
     /**
-     * The plugins that a node takes where nothing is chosen: those of the old distribution, where they are there, else
-     * the first.
+     * Returns the default plugins of each kind: the source distribution's defaults if included, otherwise the first
+     * included plugin.
      */
     Map<String, String> defaults(Map<String, String> old) {
         Map<String, String> defaults = new LinkedHashMap<>();

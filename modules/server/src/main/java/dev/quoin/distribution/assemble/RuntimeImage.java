@@ -29,23 +29,26 @@ final class RuntimeImage {
         this.jdk = jdk;
     }
 
-    /** Makes {@code runtime/}, of this JDK. */
+    /** Creates {@code runtime/} from this JDK. */
     void link(List<Path> foreign, boolean uncompressed) throws IOException {
         link(foreign, uncompressed, List.of("--strip-debug"));
     }
 
-    /** Makes {@code runtime/} of a Java for another machine: of the modules that are needed, or whole without jmods. */
+    /**
+     * Creates {@code runtime/} from another machine's Java. Links the required modules, or copies everything if there
+     * are no jmods.
+     */
     void take(Path java, List<Path> foreign, boolean uncompressed) throws IOException {
         Path modules = java.resolve("jmods");
         if (Files.isDirectory(modules)) {
-            // The tool that strips native files knows those of its own machine alone.
+            // The tool that strips native files supports only the local architecture.
             link(foreign, uncompressed, List.of("--module-path", modules.toString(), "--strip-java-debug-attributes"));
         } else {
             copy(java, home.resolve("runtime"));
         }
     }
 
-    /** Follows links, because Debian's packages have some that lead out of the folder. */
+    /** Follows symbolic links, because Debian's packages have links that point outside the directory. */
     private static void copy(Path java, Path runtime) throws IOException {
         try (Stream<Path> files = Files.walk(java, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : files.toList()) {
@@ -75,8 +78,8 @@ final class RuntimeImage {
     }
 
     /**
-     * What the descriptors require, what a file names for our libraries that have none, and what the classes of foreign
-     * plugins without descriptors refer to.
+     * Returns the required JDK modules. They come from module descriptors, from {@code lib/runtime-modules} for bundled
+     * libraries without a descriptor, and from jdeps for third-party plugins without one.
      */
     private Set<String> modules(List<Path> foreign) throws IOException {
         Set<String> modules = new TreeSet<>();
@@ -127,7 +130,7 @@ final class RuntimeImage {
                 .toList();
     }
 
-    /** jdeps wants all that a descriptor requires, and it says nothing that the descriptor does not. */
+    /** Returns true if the jar has a descriptor. jdeps would then need all its dependencies and add no information. */
     private static boolean saysWhatItRequires(Path jar) {
         try {
             return found(List.of(jar)).stream()

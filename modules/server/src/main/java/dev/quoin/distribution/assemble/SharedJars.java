@@ -6,10 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The jars of the node. Where quoinctl has the same, it gets a link, because it needs a folder of its own but no second
- * copy.
- */
+/** Replaces quoinctl's jars with symbolic links to identical jars of the node, to save space. */
 record SharedJars(Path folder) {
     void link(Path client) throws IOException {
         try (Stream<Path> files = Files.list(client)) {

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What each part of a distribution takes on disk. */
+/** Prints the disk usage of each part of a distribution. */
 final class Sizes {
     private static final double MEGABYTE = 1e6;
 
@@ -29,7 +29,7 @@ final class Sizes {
                 sizes.values().stream().mapToLong(Long::longValue).sum() / MEGABYTE);
     }
 
-    /** Plugins, and folders in lib, count by themselves. */
+    /** Each plugin and each directory in lib is listed separately. */
     private static String part(Path file) {
         String top = file.getName(0).toString();
         boolean inner = top.equals("plugins") || top.equals("lib") && file.getNameCount() > 2;

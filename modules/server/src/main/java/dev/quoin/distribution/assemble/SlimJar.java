@@ -12,8 +12,8 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Copies a jar. One whose native library lies extracted in the folder {@code native} beside it loses all libraries that
- * it holds, for this machine and for others.
+ * Copies a jar. If its native library has been extracted to the sibling directory {@code native}, the copy omits the
+ * embedded libraries for all platforms.
  */
 final class SlimJar {
     private static final Pattern LIBRARY = Pattern.compile(".*\\.(so|dll|jnilib|dylib)");
@@ -21,7 +21,7 @@ final class SlimJar {
 
     private SlimJar() {}
 
-    /** @param stored whether it is written without compression */
+    /** Copies the jar, without compression if {@code stored} is true. */
     static void copy(Path jar, Path target, boolean stored) throws IOException {
         Path extracted = jar.resolveSibling("native");
         try (ZipFile full = new ZipFile(jar.toFile())) {
@@ -42,7 +42,7 @@ final class SlimJar {
         }
     }
 
-    /** A name that no file in {@code native} has stands for everything that is no library. */
+    /** Returns the file name of a library, or a name that never exists in {@code native} for any other entry. */
     private static String fileName(ZipEntry entry) {
         String name = entry.getName();
         return LIBRARY.matcher(name).matches() ? name.substring(name.lastIndexOf('/') + 1) : "no library";

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A file that only its owner may read, and that gives way to a fresh one when it is full. */
+/** An audit log file that only its owner can read and that is rotated when full. */
 final class AuditFile implements AuditOutput {
     private static final Logger LOG = LoggerFactory.getLogger(AuditFile.class);
 
@@ -36,7 +36,7 @@ final class AuditFile implements AuditOutput {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
-    /** Lines that did not fit on the disk are taken back, the part of a line that did included. */
+    /** If the write fails, for example on a full disk, truncates the file so that no partial line remains. */
     @Override
     public void write(ByteBuffer lines) throws IOException {
         if (file.size() >= rotation.maxBytes()) {

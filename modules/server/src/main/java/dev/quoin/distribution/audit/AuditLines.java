@@ -12,14 +12,14 @@ import java.time.Instant;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Records as JSON, one to a line; docs/audit.md describes them. Used by one thread. */
+/** Formats audit records as JSON lines, as described in docs/audit.md. Not thread-safe. */
 final class AuditLines {
     private static final int FULL = 256 << 10;
     private static final long MILLIS = 1_000_000;
 
     private final Clock clock;
     private final StringBuilder out = new StringBuilder(FULL + (FULL >> 2));
-    /** A second and its text: many lines share it. */
+    /** The last formatted second, cached because many lines share it. */
     private long second = -1;
 
     private String secondText = "";
@@ -46,7 +46,7 @@ final class AuditLines {
         return ByteBuffer.wrap(out.toString().getBytes(UTF_8));
     }
 
-    /** Says that records are missing. */
+    /** Appends a line that reports dropped records. */
     void dropped(long count) {
         time(clock.wallMillis());
         out.append(",\"dropped\":").append(count).append("}\n");
@@ -114,7 +114,7 @@ final class AuditLines {
         }
     }
 
-    /** As text where it is one. */
+    /** Appends the key as text if it is valid UTF-8, otherwise as base64. */
     private void key(String name, byte[] key) {
         out.append('"').append(name);
         String text = text(key);

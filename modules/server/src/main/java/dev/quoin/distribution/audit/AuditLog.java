@@ -16,9 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes records on a thread of its own, which is woken once for all that come within a moment. What it cannot keep up
- * with is dropped and counted, and so is what cannot be written; a line tells how many, as soon as one can be written
- * again.
+ * Writes audit records in batches on a dedicated thread. Records are dropped and counted if the queue is full or a
+ * write fails. The next successful write reports the count.
  */
 public final class AuditLog implements AuditHook, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
@@ -54,9 +53,9 @@ public final class AuditLog implements AuditHook, AutoCloseable {
     }
 
     /**
-     * Begins one.
+     * Opens the audit log.
      *
-     * @throws dev.quoin.api.config.ConfigException for a policy with an error, or a file that cannot be written
+     * @throws dev.quoin.api.config.ConfigException if the policy is invalid or the file is not writable
      */
     public static AuditLog open(Host host, AuditOptions options) {
         Policy policy = policy(options);
@@ -64,9 +63,9 @@ public final class AuditLog implements AuditHook, AutoCloseable {
     }
 
     /**
-     * Reads what is needed to begin one, without beginning it.
+     * Validates the options without opening the log.
      *
-     * @throws dev.quoin.api.config.ConfigException for a policy with an error
+     * @throws dev.quoin.api.config.ConfigException if the policy is invalid
      */
     public static void check(AuditOptions options) {
         policy(options);
@@ -96,7 +95,7 @@ public final class AuditLog implements AuditHook, AutoCloseable {
     }
 
     private void write() {
-        // First, so that whoever comes from now on calls again.
+        // Clear the flag before draining, so that a record added later schedules another write.
         called.set(false);
         do {
             writeSome();
@@ -143,7 +142,7 @@ public final class AuditLog implements AuditHook, AutoCloseable {
         failing = error != null;
     }
 
-    /** Writes what waits, and ends. */
+    /** Writes the queued records and closes the output. */
     @Override
     public void close() {
         writer.close();

@@ -8,12 +8,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Where lines go. Used by one thread, which may be blocked. */
+/** The destination of audit lines. Used by one thread, which it may block. */
 interface AuditOutput extends AutoCloseable {
     /**
-     * Writes whole lines.
+     * Writes complete lines.
      *
-     * @throws IOException when they could not be written; then none of them is there
+     * @throws IOException if the write fails, in which case none of the lines is written
      */
     void write(ByteBuffer lines) throws IOException;
 

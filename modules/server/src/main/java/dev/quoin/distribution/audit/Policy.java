@@ -4,20 +4,20 @@ import dev.quoin.core.audit.AuditRecord;
 import java.util.List;
 
 /**
- * Which calls are recorded. The first rule that fits a call decides; without one it is not recorded. Who was refused is
- * recorded always. Safe for use by any thread.
+ * Selects the calls to record. The first matching rule decides, and a call that matches no rule is not recorded. Denied
+ * calls are always recorded. Thread-safe.
  *
- * @param rules in the order in which they are asked
+ * @param rules in evaluation order
  */
 record Policy(List<Rule> rules) {
-    /** Without conditions. */
+    /** Records every call. */
     static final Policy ALL = new Policy(List.of(Rule.ANYTHING));
 
     boolean picks(AuditRecord record) {
         if (record.isDenied()) {
             return true;
         }
-        // By index, because this is asked for each call of the node.
+        // Indexed loop, because this runs for every call.
         for (int i = 0; i < rules.size(); i++) {
             Rule rule = rules.get(i);
             if (rule.fits(record)) {

@@ -25,7 +25,8 @@ import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
- * Reads a policy. An error names the file and the line, because a policy that is half understood records too little.
+ * Parses an audit policy strictly, because a partly understood policy would record too little. Errors name the file and
+ * line.
  */
 final class PolicyFile {
     private static final String FLAG = "--audit-policy: ";
@@ -36,7 +37,11 @@ final class PolicyFile {
         this.path = path;
     }
 
-    /** @throws ConfigException with one line that says what is wrong where */
+    /**
+     * Reads a policy file.
+     *
+     * @throws ConfigException with the location and cause, if the file is invalid
+     */
     static Policy read(Path path) {
         return new PolicyFile(path).policy();
     }
@@ -103,7 +108,7 @@ final class PolicyFile {
         return new Rule(records, Set.copyOf(methods), List.copyOf(prefixes), Set.copyOf(users));
     }
 
-    /** A method by its name, with its service before it or not, or all of a service. */
+    /** Resolves a method name, with or without its service, or a wildcard for a whole service. */
     private List<String> methods(Node node) {
         String wanted = text(node);
         List<String> found = MethodNames.all().stream()

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One rule of a policy. A condition that is empty holds for all calls. Safe for use by any thread.
+ * One rule of an audit policy. An empty condition matches all calls. Thread-safe.
  *
- * @param records whether the calls that it fits are recorded, or left out
- * @param methods their names
- * @param prefixes how keys begin
- * @param users their names
+ * @param records whether matching calls are recorded or excluded
+ * @param methods method names
+ * @param prefixes key prefixes
+ * @param users user names
  */
 record Rule(boolean records, Set<String> methods, List<byte[]> prefixes, Set<String> users) {
     static final Rule ANYTHING = new Rule(true, Set.of(), List.of(), Set.of());
@@ -23,7 +23,10 @@ record Rule(boolean records, Set<String> methods, List<byte[]> prefixes, Set<Str
                 && (prefixes.isEmpty() || touches(record.targets()));
     }
 
-    /** What is recorded touches one such key at least. What is left out touches no other, as far as can be told. */
+    /**
+     * A recording rule matches if the call may touch any key under the prefixes. An excluding rule matches only if the
+     * call is known to touch no other key.
+     */
     private boolean touches(AuditTargets targets) {
         List<AuditTargets.Range> ranges = targets.ranges();
         return records
@@ -40,7 +43,7 @@ record Rule(boolean records, Set<String> methods, List<byte[]> prefixes, Set<Str
         return false;
     }
 
-    /** Whether a range that does not begin with a prefix goes over it. */
+    /** Returns true if a range that starts before the prefix extends into it. */
     private static boolean isInside(byte[] prefix, AuditTargets.Range range) {
         return Arrays.compareUnsigned(range.key(), prefix) < 0
                 && (isOpen(range) || Arrays.compareUnsigned(prefix, range.end()) < 0);
@@ -60,7 +63,7 @@ record Rule(boolean records, Set<String> methods, List<byte[]> prefixes, Set<Str
         return !isOpen(range) && !range.cut() && (startsWith(end, prefix) || Arrays.equals(end, behind(prefix)));
     }
 
-    /** The first key behind all that begin so; empty where there is none. */
+    /** Returns the first key after all keys with this prefix, or an empty array if there is none. */
     private static byte[] behind(byte[] prefix) {
         for (int i = prefix.length - 1; i >= 0; i--) {
             if (prefix[i] != -1) {

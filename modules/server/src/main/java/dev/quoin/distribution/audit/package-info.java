@@ -1,4 +1,4 @@
-/** The audit log: a line for each call of a client that the policy picks, written apart from the calls. */
+/** The audit log: one line for each client call that the policy selects, written asynchronously. */
 @NullMarked
 package dev.quoin.distribution.audit;
 

@@ -18,8 +18,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Several authenticators as one. The first that has TLS material for a listener serves it; the first that recognises
- * somebody is believed. A token counts before a certificate, whichever provider knows them.
+ * Combines authenticators. A listener uses the first one that has TLS material for it, and the first one that
+ * recognizes a caller determines the identity. A token takes precedence over a certificate, regardless of provider
+ * order.
  */
 public final class Authenticators implements Authenticator {
     private final List<Authenticator> inOrder;
@@ -29,9 +30,9 @@ public final class Authenticators implements Authenticator {
     }
 
     /**
-     * Opens providers.
+     * Opens the providers.
      *
-     * @throws dev.quoin.api.config.ConfigException of the first that refuses
+     * @throws dev.quoin.api.config.ConfigException from the first provider that fails
      */
     public static Authenticator open(
             List<AuthProvider> providers, Function<Provider, ConfigValues> config, AuthContext context) {

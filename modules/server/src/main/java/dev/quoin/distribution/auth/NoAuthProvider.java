@@ -10,7 +10,7 @@ import dev.quoin.api.config.ConfigSpec;
 import dev.quoin.api.config.ConfigValues;
 import java.util.Optional;
 
-/** The choice to have none: listeners in clear text, everybody anonymous. */
+/** Disables authentication: listeners use plaintext and all callers are anonymous. */
 public final class NoAuthProvider implements AuthProvider {
     /** For the service loader. */
     public NoAuthProvider() {}

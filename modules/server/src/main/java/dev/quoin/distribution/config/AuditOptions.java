@@ -7,11 +7,11 @@ import dev.quoin.api.config.ConfigValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of who asked for what.
+ * Audit log options.
  *
  * @param target a file, or {@code -} for standard output
- * @param rotation when a file gives way to a fresh one, in JSON
- * @param policy the file that says which calls are recorded; null for all
+ * @param rotation the rotation settings, as JSON
+ * @param policy the policy file, or null to record all calls
  */
 public record AuditOptions(
         String target, String rotation, @Nullable String policy) {
@@ -37,10 +37,10 @@ public record AuditOptions(
     }
 
     /**
-     * Reads them.
+     * Reads the options.
      *
-     * @return null when nothing is to be recorded
-     * @throws ConfigException for a policy without a log
+     * @return null if auditing is disabled
+     * @throws ConfigException if a policy is given without a log
      */
     public static @Nullable AuditOptions of(ConfigValues values) {
         String target = values.text(LOG);

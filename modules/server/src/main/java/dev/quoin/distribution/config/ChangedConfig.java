@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a node is configured with beyond its defaults. */
+/** Formats the settings that differ from their defaults. */
 public final class ChangedConfig {
     private static final String HEAD = "# A configuration for --config-file: what differs from the defaults.\n";
 
@@ -29,7 +29,7 @@ public final class ChangedConfig {
                         .collect(Collectors.joining());
     }
 
-    /** The same as a file. */
+    /** Returns the changed settings as a configuration file. */
     public static String yaml(Settings settings, Collection<Provider> chosen) {
         return HEAD
                 + flags(settings, chosen).stream()
@@ -43,7 +43,7 @@ public final class ChangedConfig {
                 .toList();
     }
 
-    /** The same value can be written in several ways: 60s is 1m. */
+    /** Compares parsed values, so that 60s equals 1m. */
     private static boolean differs(@Nullable String given, Flag flag) {
         String usual = flag.key().defaultText();
         if (given == null || usual == null) {

@@ -3,33 +3,33 @@ package dev.quoin.distribution.config;
 import java.time.Duration;
 import java.util.List;
 
-/** Where the members that a cluster begins with are looked up, when the configuration does not list them. */
+/** The source of the initial cluster if the configuration does not list the members. */
 public sealed interface ClusterSource {
     /** SRV records of a domain; the suffix of the service's name may be empty. */
     record Srv(String domain, String serviceName) implements ClusterSource {}
 
     /**
-     * Another cluster, in which each member enters itself: etcd's v3 discovery.
+     * etcd's v3 discovery: each member registers in another cluster.
      *
-     * @param token names the cluster that begins
-     * @param endpoints of the cluster that is asked
-     * @param timeouts of the connection and of each request
-     * @param tls what the connection is secured with
-     * @param user who asks, empty for nobody in particular
-     * @param password of the user
+     * @param token identifies the new cluster
+     * @param endpoints the endpoints of the discovery cluster
+     * @param timeouts the connection and request timeouts
+     * @param tls the TLS settings
+     * @param user the user name, or empty for anonymous access
+     * @param password the user's password
      */
     record Registry(String token, List<String> endpoints, Timeouts timeouts, Tls tls, String user, String password)
             implements ClusterSource {
-        /** Without the password. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return token + " at " + String.join(",", endpoints);
         }
     }
 
-    /** How long a login, a request, silence on a connection, and the answer to a ping may take. */
+    /** Timeouts for login, requests, connection idleness and ping responses. */
     record Timeouts(Duration dial, Duration request, Duration keepAlive, Duration keepAliveAnswer) {}
 
-    /** Files that are empty where none is given, and what is trusted without them. */
+    /** TLS settings. A file name is empty if it is not configured. */
     record Tls(String cert, String key, String authorities, boolean insecureTransport, boolean skipVerify) {}
 }

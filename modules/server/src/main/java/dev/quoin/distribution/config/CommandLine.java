@@ -8,13 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads arguments by the rules of Go's {@code flag} package, which etcd's users are used to: one dash or two,
- * {@code --x=y} or {@code --x y}, a boolean alone or with {@code =}, the last of several wins.
+ * Parses arguments like Go's {@code flag} package, as etcd does: one or two dashes, {@code --x=y} or {@code --x y}, and
+ * a boolean alone or with {@code =}. If a flag is repeated, the last value wins.
  */
 public final class CommandLine {
     private final FlagTable table;
     private final Map<String, String> texts = new LinkedHashMap<>();
-    /** Feature gates that were given by their former flags. */
+    /** Feature gates that were set through legacy flags. */
     private final List<String> gates = new ArrayList<>();
 
     private final Map<String, String> gone = new LinkedHashMap<>();
@@ -26,10 +26,10 @@ public final class CommandLine {
     }
 
     /**
-     * Reads arguments.
+     * Parses arguments.
      *
-     * @throws UsageException for what etcd answers with exit code 2
-     * @throws ConfigException for what it answers with exit code 1
+     * @throws UsageException if etcd would exit with code 2
+     * @throws ConfigException if etcd would exit with code 1
      */
     public static CommandLine parse(List<String> arguments, FlagTable table) {
         CommandLine line = new CommandLine(table);
@@ -43,17 +43,17 @@ public final class CommandLine {
         return line;
     }
 
-    /** What was given, by name. */
+    /** Returns the given values by flag name. */
     public Map<String, String> texts() {
         return texts;
     }
 
-    /** Flags that were given though etcd has them no more, and what happens instead. */
+    /** Returns the given flags that etcd has removed, each with an explanation. */
     Map<String, String> gone() {
         return gone;
     }
 
-    /** Which help was asked for; nothing behind that was looked at. */
+    /** Returns the requested help. Arguments after a help flag are not parsed. */
     public HelpWanted help() {
         return help;
     }

@@ -8,7 +8,7 @@ import dev.quoin.core.upkeep.CompactionOptions;
 import java.time.Duration;
 import java.util.List;
 
-/** The keys of compaction that the member does by itself. */
+/** The configuration keys for automatic compaction. */
 final class CompactionKeys {
     private static final String MODE = "auto-compaction-mode";
     private static final String RETENTION = "auto-compaction-retention";

@@ -13,9 +13,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the YAML file of {@code --config-file}: etcd's keys, which are the names of the flags. A whole number for a
- * duration means nanoseconds, as in etcd's files; a list may be a YAML list or text with commas. Unlike etcd, a key
- * that nobody knows is an error.
+ * Reads the YAML file of {@code --config-file}, whose keys are the flag names. As in etcd, an integer duration is in
+ * nanoseconds. A list may be a YAML list or a comma-separated string. Unlike in etcd, an unknown key is an error.
  */
 final class ConfigFile {
     private static final String SOCKETS = "socket-options";
@@ -24,7 +23,7 @@ final class ConfigFile {
     private final FlagTable table;
     private final Map<String, String> texts = new LinkedHashMap<>();
     private final Map<String, String> gone = new LinkedHashMap<>();
-    /** Feature gates that were given by the flags that they had been. */
+    /** Feature gates that were set through legacy flags. */
     private final List<String> gates = new ArrayList<>();
 
     private ConfigFile(Path file, FlagTable table) {
@@ -51,7 +50,7 @@ final class ConfigFile {
         return texts;
     }
 
-    /** Keys that were given though etcd has them no more, and what happens instead. */
+    /** Returns the given keys that etcd has removed, each with an explanation. */
     Map<String, String> gone() {
         return gone;
     }
@@ -78,10 +77,10 @@ final class ConfigFile {
     }
 
     /**
-     * Takes a value for a flag.
+     * Sets a flag's value.
      *
-     * @param path how the file calls it
-     * @param given the flag, perhaps by a former name
+     * @param path the key's path in the file
+     * @param given the flag's current or legacy name
      */
     private void set(String path, String given, @Nullable Object value) {
         String gate = FormerFlags.gate(given);
@@ -135,7 +134,7 @@ final class ConfigFile {
         });
     }
 
-    /** As with etcd, what is empty leaves the default. */
+    /** As in etcd, an empty value keeps the default. */
     private static boolean isEmpty(@Nullable Object value) {
         return value == null || value.equals("") || value instanceof Collection<?> list && list.isEmpty();
     }

@@ -7,7 +7,7 @@ import dev.quoin.api.config.ConfigValues;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The flags that say where a cluster is looked up, with etcd's names, defaults and errors. */
+/** The discovery flags, with etcd's names, defaults and errors. */
 final class DiscoveryKeys {
     private static final String TOKEN = "discovery-token";
     private static final String ENDPOINTS = "discovery-endpoints";
@@ -80,7 +80,7 @@ final class DiscoveryKeys {
                         "What to do when discovery fails; proxy, of etcd 2, is refused.");
     }
 
-    /** Where to look the cluster up; null where the configuration lists it. */
+    /** Returns the discovery source, or null if the configuration lists the members. */
     static @Nullable ClusterSource read(ConfigValues values) {
         if (values.text(FALLBACK).equals(PROXY)) {
             throw new ConfigException(

@@ -24,7 +24,7 @@ final class DiscoverySection {
 
     private DiscoverySection() {}
 
-    /** The flag that says the same as a key of the section; null where there is none. */
+    /** Returns the flag that corresponds to a key of the section, or null. */
     static @Nullable String flag(String path) {
         return FLAGS.get(path);
     }

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node is configured with, for people: as a table that says where each value comes from, and as a file for
- * {@code --config-file}.
+ * Formats a node's effective configuration, either as a table with the origin of each value or as a file for {@code
+ * --config-file}.
  */
 public final class EffectiveConfig {
     static final String HIDDEN = "(hidden)";
@@ -18,9 +18,9 @@ public final class EffectiveConfig {
     private EffectiveConfig() {}
 
     /**
-     * A line for each key of the node and of the chosen providers: name, value, origin.
+     * Returns the name, value and origin of each key of the node and the selected providers.
      *
-     * @param derived values of keys that were not given, where they follow from others
+     * @param derived values of unset keys that are computed from other keys
      */
     public static String table(Settings settings, Collection<Provider> chosen, Map<String, String> derived) {
         List<Flag> flags = flags(settings, chosen);
@@ -66,7 +66,7 @@ public final class EffectiveConfig {
         return text.toString();
     }
 
-    /** The line of a key; a secret is left for the operator to fill in. */
+    /** Formats one key. A secret is left blank for the operator to fill in. */
     static String line(Settings settings, Flag flag) {
         boolean given = settings.text(flag.name()) != null && !flag.key().secret();
         String value = flag.key().secret() ? "" : String.valueOf(value(settings, flag));
@@ -74,7 +74,7 @@ public final class EffectiveConfig {
                 + (value.isEmpty() || value.equals("null") ? "" : " " + quoted(value)) + "\n";
     }
 
-    /** Plain where YAML cannot take it for anything but this text. */
+    /** Quotes a value unless it is unambiguous as a plain YAML scalar. */
     private static String quoted(String value) {
         return value.matches("[A-Za-z0-9/.][A-Za-z0-9/.,:=_+-]*[A-Za-z0-9/]|[A-Za-z0-9]")
                 ? value

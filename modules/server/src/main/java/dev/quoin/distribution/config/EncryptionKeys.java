@@ -10,7 +10,9 @@ import dev.quoin.seal.KeySource;
 import dev.quoin.seal.MasterKeys;
 import java.nio.file.Path;
 
-/** The keys of encryption at rest: where the operator's keys come from, and whether new files are encrypted. */
+/**
+ * The configuration keys for encryption at rest: the source of the master keys, and whether new files are encrypted.
+ */
 public final class EncryptionKeys {
     private static final String FILE = "encryption-key-file";
     private static final String COMMAND = "encryption-key-command";
@@ -39,11 +41,11 @@ public final class EncryptionKeys {
     }
 
     /**
-     * Reads the operator's keys, if there are any.
+     * Reads the master keys, if configured.
      *
      * <p>Blocks: while the file is read or the command runs.
      *
-     * @throws ConfigException when there are keys that cannot be used
+     * @throws ConfigException if the keys are unusable
      */
     public static Sealing read(ConfigValues values) {
         String file = values.text(FILE);
@@ -58,7 +60,7 @@ public final class EncryptionKeys {
         return values.flag(ON) ? KeySealing.on(keys) : KeySealing.off(keys);
     }
 
-    /** The keys from one of the two sources, of which the other is empty. */
+    /** Loads the keys from a file or a command. The unused argument must be empty. */
     public static MasterKeys keys(String file, String command) {
         if (!file.isEmpty() && !command.isEmpty()) {
             throw new ConfigException("--" + FILE + " and --" + COMMAND + " exclude each other");

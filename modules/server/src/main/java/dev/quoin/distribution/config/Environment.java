@@ -10,13 +10,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reads the {@code QUOIN_} and {@code ETCD_} variables, by etcd's rules: an empty one counts as unset, one that a flag
- * contradicts ends the start, one that nobody knows is warned about. Where both prefixes are set, {@code QUOIN_} wins.
+ * Reads the {@code QUOIN_} and {@code ETCD_} variables by etcd's rules: an empty variable counts as unset, a conflict
+ * with a flag fails startup, and an unknown variable causes a warning. {@code QUOIN_} takes precedence over {@code
+ * ETCD_}.
  */
 public final class Environment {
     private static final List<String> PREFIXES = List.of("QUOIN_", "ETCD_");
 
-    /** Variables that are read by the launcher, and by etcd for other ends than configuration. */
+    /** Variables that the launcher or etcd reads for purposes other than configuration. */
     private static final Set<String> OTHERS = Set.of("QUOIN_JAVA_OPTS", "QUOIN_MAKE_CACHE", "ETCD_UNSUPPORTED_ARCH");
 
     private final Map<String, String> texts = new LinkedHashMap<>();
@@ -44,7 +45,7 @@ public final class Environment {
         return environment;
     }
 
-    /** The value of {@code config-file}, which has to be known first. */
+    /** Returns the value of {@code config-file}, which is needed before all other settings. */
     static String configFile(Map<String, String> variables) {
         String own = variables.getOrDefault("QUOIN_CONFIG_FILE", "").strip();
         return own.isEmpty() ? variables.getOrDefault("ETCD_CONFIG_FILE", "").strip() : own;
@@ -107,17 +108,17 @@ public final class Environment {
         return texts;
     }
 
-    /** The variables that what was given stands in, by flag name. */
+    /** Returns the variable that supplied each value, by flag name. */
     Map<String, String> origins() {
         return origins;
     }
 
-    /** Variables of flags that etcd has no more, and what happens instead. */
+    /** Returns the variables for flags that etcd has removed, each with an explanation. */
     Map<String, String> gone() {
         return gone;
     }
 
-    /** Variables with one of the prefixes that nobody knows; their values are not ours to print. */
+    /** Returns the names of unknown variables with either prefix. Their values must not be printed. */
     public List<String> unknown() {
         return unknown;
     }

@@ -4,12 +4,12 @@ import dev.quoin.api.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A flag of etcd that Quoin has only with a plugin that is not loaded, or that etcd itself no longer takes.
+ * An etcd flag that needs a plugin that is not loaded, or that etcd itself no longer accepts.
  *
- * @param name its name
- * @param isBoolean whether it may stand without a value
- * @param plugin the plugin that has it, null where etcd 3.7 refuses it, too
- * @param only the one value that says what Quoin does anyway, and so is accepted; null where none does
+ * @param name the flag name
+ * @param isBoolean whether the value is optional
+ * @param plugin the plugin that provides it, or null if etcd 3.7 also rejects it
+ * @param only the only accepted value, which matches Quoin's behavior, or null to reject all values
  */
 public record EtcdFlag(
         String name,
@@ -17,9 +17,9 @@ public record EtcdFlag(
         @Nullable String plugin,
         @Nullable String only) {
     /**
-     * Accepts the one value, refuses every other.
+     * Rejects every value except {@code only}.
      *
-     * @param given how the operator named it: flag, variable or key of the file
+     * @param given the flag, variable or file key that the operator used
      */
     void check(String given, String text) {
         if (saysOnly(text.strip())) {
@@ -33,7 +33,7 @@ public record EtcdFlag(
                 + " --discovery-endpoints");
     }
 
-    /** In any of the spellings that Go has for a switch. */
+    /** Accepts all of Go's spellings of false. */
     private boolean saysOnly(String text) {
         return text.equals(only) || isBoolean && "false".equals(only) && text.matches("0|f|F|False|FALSE");
     }

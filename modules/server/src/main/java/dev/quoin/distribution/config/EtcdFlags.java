@@ -7,9 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags of etcd 3.7 that a plugin has, and those that its help still lists although it refuses them. They are
- * refused rather than ignored; a value that only says what Quoin does anyway is accepted, so that manifests which spell
- * out defaults carry over.
+ * The etcd 3.7 flags that need a plugin, and those that etcd's help lists although etcd rejects them. They are rejected
+ * rather than ignored. A value that matches Quoin's behavior is accepted, so that manifests that spell out defaults
+ * still work.
  */
 public final class EtcdFlags {
     private static final String TLS = "tls";
@@ -67,12 +67,12 @@ public final class EtcdFlags {
         FLAGS.put(name, new EtcdFlag(name, true, plugin, only));
     }
 
-    /** The flag with this name, or null where etcd has none or we have it ourselves. */
+    /** Returns the named flag, or null if etcd does not have it or the node implements it. */
     public static @Nullable EtcdFlag find(String name) {
         return FLAGS.get(name);
     }
 
-    /** All of them. */
+    /** Returns all flags. */
     public static Collection<EtcdFlag> all() {
         return FLAGS.values();
     }

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The value of {@code --feature-gates}, {@code Name=true,Other=false}. Gates of etcd whose one state is what Quoin does
- * anyway are accepted in that state only; a gate that nobody knows is refused.
+ * The value of {@code --feature-gates}, for example {@code Name=true,Other=false}. If Quoin implements only one state
+ * of an etcd gate, only that state is accepted. Unknown gates are rejected.
  */
 public final class FeatureGates {
     static final String COMPACT_HASH_CHECK = "CompactHashCheck";
@@ -17,7 +17,7 @@ public final class FeatureGates {
     static final String FAST_LEASE_KEEP_ALIVE = "FastLeaseKeepAlive";
     static final String PRIORITY_REQUEST = "PriorityRequest";
 
-    /** Those that can be switched, with their defaults. */
+    /** Configurable gates, with their defaults. */
     private static final Map<String, Boolean> SWITCHED = Map.of(
             COMPACT_HASH_CHECK,
             true,
@@ -28,7 +28,7 @@ public final class FeatureGates {
             PRIORITY_REQUEST,
             true);
 
-    /** Those that cannot. */
+    /** Gates that support only one state. */
     private static final Map<String, Boolean> FIXED = new LinkedHashMap<>();
 
     static {
@@ -45,7 +45,11 @@ public final class FeatureGates {
 
     private FeatureGates() {}
 
-    /** @throws UsageException naming the first gate that is wrong */
+    /**
+     * Parses the flag's value.
+     *
+     * @throws UsageException naming the first invalid gate
+     */
     public static FeatureGates parse(String text) {
         FeatureGates gates = new FeatureGates();
         for (String part : text.split(",")) {
@@ -56,12 +60,12 @@ public final class FeatureGates {
         return gates;
     }
 
-    /** Whether a feature is on. */
+    /** Returns true if the feature is enabled. */
     public boolean isOn(String name) {
         return states.getOrDefault(name, FIXED.getOrDefault(name, false));
     }
 
-    /** The names of all gates, and the stages that they are in with etcd. */
+    /** Returns the name of every gate with its maturity stage in etcd. */
     public static Map<String, String> all() {
         Map<String, String> stages = new TreeMap<>();
         SWITCHED.keySet().forEach(name -> stages.put(name, "ALPHA"));
@@ -86,7 +90,7 @@ public final class FeatureGates {
         }
     }
 
-    /** In any of the spellings that Go has for a switch. */
+    /** Accepts all of Go's boolean spellings. */
     private static boolean isTrue(String name, String value, String text) {
         return switch (value) {
             case "true", "True", "TRUE", "t", "T", "1" -> true;

@@ -5,11 +5,11 @@ import dev.quoin.api.config.ConfigType;
 import java.util.Locale;
 
 /**
- * One key that may be given.
+ * A configuration flag.
  *
- * @param name as given after the dashes and in the file
- * @param key how its text is read; its own name lacks the provider's prefix
- * @param owner the provider's name, or empty for the node's own
+ * @param name the name on the command line and in the file
+ * @param key defines how the value is parsed; its name lacks the provider's prefix
+ * @param owner the provider's name, or empty for a flag of the node
  */
 public record Flag(String name, ConfigKey key, String owner) {
     boolean isBoolean() {
@@ -26,10 +26,10 @@ public record Flag(String name, ConfigKey key, String owner) {
     }
 
     /**
-     * Checks a text from any source, and returns it as the key's type has it. What a file or a script with Windows line
-     * ends leaves behind a value goes here, and so does the space around what is no free text.
+     * Validates and normalizes a value from any source. Removes trailing line endings, such as those left by Windows
+     * files and scripts. Also removes surrounding whitespace unless the value is free text.
      *
-     * @throws dev.quoin.api.config.ConfigException naming the flag, the text and what was expected
+     * @throws dev.quoin.api.config.ConfigException naming the flag, the value and the expected form
      */
     String read(String given) {
         String text = key.type() == ConfigType.TEXT ? withoutLineEnd(given) : given.strip();

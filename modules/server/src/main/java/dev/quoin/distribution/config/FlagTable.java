@@ -10,8 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that may be given to a node: its own keys, and those of the providers found, each behind its provider's
- * name and a dash unless it is bare.
+ * All flags of a node and its providers. A provider's keys are prefixed with its name and a dash unless they are bare.
  */
 public final class FlagTable {
     private final Map<String, Flag> flags = new LinkedHashMap<>();
@@ -22,7 +21,7 @@ public final class FlagTable {
         this(node, providers, MemoryBudget.ofLauncher());
     }
 
-    /** The same, where sizes follow from this budget. */
+    /** Creates a table whose default sizes come from the given budget. */
     FlagTable(ConfigSpec node, Collection<? extends Provider> providers, MemoryBudget budget) {
         this.budget = budget;
         for (ConfigKey key : node.keys()) {
@@ -56,7 +55,7 @@ public final class FlagTable {
         return flags.get(name);
     }
 
-    /** All, in the order of help. */
+    /** Returns all flags in help order. */
     public Collection<Flag> all() {
         return flags.values();
     }

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Flags that etcd 3.5 and 3.6 had as experimental ones. Later versions have them without that word or as feature gates;
- * manifests that were written for the earlier ones carry over.
+ * Flags that were experimental in etcd 3.5 and 3.6. Later versions dropped the prefix or replaced them with feature
+ * gates. They are accepted so that older manifests still work.
  */
 final class FormerFlags {
     static final String GATES_FLAG = "feature-gates";
@@ -16,7 +16,7 @@ final class FormerFlags {
     private static final String PREFIX = "experimental-";
     private static final String ETCD = "ETCD_";
 
-    /** By former name. */
+    /** Current flag names by legacy name. */
     private static final Map<String, String> RENAMED = new LinkedHashMap<>();
 
     static {
@@ -42,11 +42,11 @@ final class FormerFlags {
                 "watch-progress-notify-interval")) {
             RENAMED.put(PREFIX + name, name);
         }
-        // What files called it.
+        // The spelling in configuration files.
         RENAMED.put("experimental-snapshot-catch-up-entries", "snapshot-catchup-entries");
     }
 
-    /** By former name. */
+    /** Feature gates by legacy flag name. */
     private static final Map<String, String> GATES = Map.of(
             PREFIX + "compact-hash-check-enabled", FeatureGates.COMPACT_HASH_CHECK,
             PREFIX + "initial-corrupt-check", FeatureGates.INITIAL_CORRUPT_CHECK,
@@ -57,30 +57,30 @@ final class FormerFlags {
 
     private FormerFlags() {}
 
-    /** What a flag is called now; the same where nothing has changed. */
+    /** Returns the current name of a flag, which may be unchanged. */
     static String now(String name) {
         return RENAMED.getOrDefault(name, name);
     }
 
-    /** The feature gate that has taken a flag's place, or null. */
+    /** Returns the feature gate that replaced a flag, or null. */
     static @Nullable String gate(String name) {
         return GATES.get(name);
     }
 
     /**
-     * Variables by the names that they have now.
+     * Environment variables under their current names.
      *
-     * @param values by name
-     * @param typed what those are called in the environment that stand there under a former name
+     * @param values the values by current name
+     * @param typed the legacy names that the operator used, by current name
      */
     record Variables(Map<String, String> values, Map<String, String> typed) {
-        /** The name that the operator knows. */
+        /** Returns the name that the operator used. */
         String typed(String name) {
             return typed.getOrDefault(name, name);
         }
     }
 
-    /** Gives variables their present names. Where both are set, the later name counts. */
+    /** Renames legacy variables. If both names are set, the current name wins. */
     static Variables variables(Map<String, String> given) {
         String prefix = ETCD + Flag.variable(PREFIX);
         if (given.keySet().stream().noneMatch(name -> name.startsWith(prefix))) {
@@ -110,7 +110,7 @@ final class FormerFlags {
         return new Variables(values, typed);
     }
 
-    /** Gates of two flags. */
+    /** Joins two lists of gates. */
     static String both(String one, String other) {
         return one + "," + other;
     }

@@ -2,11 +2,11 @@ package dev.quoin.distribution.config;
 
 import java.util.Locale;
 
-/** Whole numbers as Go's flags take them: also as {@code 0x10}, {@code 020} and {@code 1_000}. */
+/** Parses integers like Go's flags, including {@code 0x10}, {@code 020} and {@code 1_000}. */
 final class GoInteger {
     private GoInteger() {}
 
-    /** The number in decimal digits alone. What is no number stays as it is. */
+    /** Returns the number in decimal, or the text unchanged if it is not a number. */
     static String decimal(String text) {
         boolean signed = text.startsWith("-") || text.startsWith("+");
         String digits = signed ? text.substring(1) : text;
@@ -28,7 +28,7 @@ final class GoInteger {
         }
     }
 
-    /** By hand, because each start reads dozens of them. */
+    /** Avoids a regular expression, because startup parses dozens of numbers. */
     private static boolean isDecimal(String digits) {
         for (int i = 0; i < digits.length(); i++) {
             if (digits.charAt(i) < '0' || digits.charAt(i) > '9') {

@@ -4,18 +4,18 @@ import dev.quoin.api.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A flag that an earlier etcd had and 3.7 has no more.
+ * A flag that etcd removed in or before 3.7.
  *
- * @param name its name
- * @param isBoolean whether it may stand without a value
- * @param only the one value that can still be accepted, null where all can
- * @param instead what happens anyway, or what to use
+ * @param name the flag name
+ * @param isBoolean whether the value is optional
+ * @param only the only accepted value, or null to accept all values
+ * @param instead describes the current behavior or the replacement
  */
 record GoneFlag(String name, boolean isBoolean, @Nullable String only, String instead) {
     /**
-     * Refuses a value that asks for something which nobody does any more.
+     * Rejects a value that requests a removed feature.
      *
-     * @param given how the operator named it: flag or key of the file
+     * @param given the flag or file key that the operator used
      */
     void check(String given, String text) {
         if (only != null && !text.strip().equals(only)) {

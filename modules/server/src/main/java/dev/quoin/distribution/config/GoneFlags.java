@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags of etcd 2 to 3.6 that 3.7 has under no name. Files and manifests that spell them out carry over: the log
- * says what happens in place of each one that is given.
+ * The flags of etcd 2 to 3.6 that have no equivalent in 3.7. They are accepted so that old files and manifests still
+ * work, and each one that is given is explained in the log.
  */
 final class GoneFlags {
     private static final String NO_PROXY = "there is no proxy of etcd 2";
@@ -31,9 +31,9 @@ final class GoneFlags {
         }
         accepted("proxy-failure-wait", false, NO_PROXY);
         accepted("proxy-refresh-interval", false, NO_PROXY);
-        // etcd ignores it, and starts with defaults that nobody meant.
+        // etcd ignores this flag and starts with unintended defaults.
         only("config", "", "use --config-file");
-        // Of etcd 2. All later ones take them without a value too, and ignore them.
+        // Flags of etcd 2. Later versions ignore them and do not require a value.
         for (String name : List.of(
                 "cluster-active-size",
                 "cluster-remove-delay",

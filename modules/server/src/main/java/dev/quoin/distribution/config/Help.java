@@ -23,7 +23,7 @@ public final class Help {
             does the key some-flag in the YAML file of --config-file. With that file, flags and variables are ignored.
             """;
 
-    /** Of {@code quoin plugins}. */
+    /** The help for {@code quoin plugins}. */
     public static final String PLUGINS = """
             Usage:
               quoin plugins              list all plugins with their capabilities and flags
@@ -31,7 +31,7 @@ public final class Help {
               quoin plugins [NAME] --json    the same for programs
             """;
 
-    /** Of {@code quoin config}. */
+    /** The help for {@code quoin config}. */
     public static final String CONFIG = """
             Usage:
               quoin config [flags]             print each key of a node with these flags, its value, and where that comes from
@@ -45,7 +45,7 @@ public final class Help {
 
     private Help() {}
 
-    /** The text with the flags that are asked for; those of a plugin that is missing are left out. */
+    /** Returns the requested help. Flags of missing plugins are omitted. */
     public static String of(FlagTable table, HelpWanted wanted) {
         StringBuilder text = new StringBuilder(HEAD);
         if (wanted == HelpWanted.ALL) {
@@ -79,17 +79,17 @@ public final class Help {
         }
     }
 
-    /** The ports that transports share have flags too, and are no plugin. */
+    /** Returns a section title. The shared listener has flags too, but is not a plugin. */
     private static String title(String owner) {
         return owner.equals(NetOptions.KEYS.name()) ? NetOptions.KEYS.description() : "plugin " + owner;
     }
 
-    /** What is said about a flag, with its name on a line of its own. */
+    /** Formats the help for one flag, with its name on a separate line. */
     public static String entry(String name, ConfigKey key) {
         return "  --" + name + value(key) + "\n      " + key.description() + "\n";
     }
 
-    /** The type, range and default of a key, as they are shown behind its name. */
+    /** Formats the type, range and default that follow a flag's name. */
     public static String value(ConfigKey key) {
         String kind = switch (key.type()) {
             case CHOICE -> String.join("|", key.choices());

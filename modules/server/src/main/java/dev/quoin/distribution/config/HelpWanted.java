@@ -1,10 +1,10 @@
 package dev.quoin.distribution.config;
 
-/** Which flags a command line asks to be told. */
+/** The amount of help that a command line requests. */
 public enum HelpWanted {
-    /** It does not ask for help. */
+    /** No help. */
     NONE,
-    /** Those that most nodes need. */
+    /** The commonly used flags. */
     MAIN,
     /** Every flag of the node and of all plugins. */
     ALL

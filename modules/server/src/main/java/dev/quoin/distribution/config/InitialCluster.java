@@ -11,10 +11,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The members that a new cluster begins with, or that an existing one has.
+ * The members of a new cluster, or of the existing cluster to join.
  *
  * @param members peer URLs by member name, sorted
- * @param token sets clusters of the same URLs apart
+ * @param token distinguishes clusters with the same URLs
  */
 public record InitialCluster(Map<String, List<URI>> members, String token) {
     /** Reads {@code --initial-cluster}. */
@@ -40,7 +40,7 @@ public record InitialCluster(Map<String, List<URI>> members, String token) {
         return texts;
     }
 
-    /** Checks that a new cluster can begin with it: a member is among those named, with the URLs it advertises. */
+    /** Checks that the founding member is listed with exactly its advertised URLs, and that no URL is duplicated. */
     public void checkNew(String name, List<URI> advertised) {
         List<URI> own = own(name);
         missing(
@@ -55,7 +55,7 @@ public record InitialCluster(Map<String, List<URI>> members, String token) {
         checkDuplicates();
     }
 
-    /** Checks that a member can find itself in it when it joins. */
+    /** Checks that the joining member is listed and that no URL is duplicated. */
     public void checkJoin(String name) {
         own(name);
         checkDuplicates();
@@ -69,7 +69,7 @@ public record InitialCluster(Map<String, List<URI>> members, String token) {
         return own;
     }
 
-    /** Whether two members have a URL in common. */
+    /** Returns true if two members share a URL. */
     public boolean hasDuplicates() {
         List<URI> all = members.values().stream().flatMap(List::stream).toList();
         return all.stream().distinct().count() < all.size();

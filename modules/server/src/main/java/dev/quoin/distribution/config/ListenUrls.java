@@ -5,7 +5,7 @@ import dev.quoin.api.config.ConfigValues;
 import java.net.URI;
 import java.util.List;
 
-/** Where a node listens, and what it tells others. */
+/** The URLs that a node listens on and advertises. */
 public record ListenUrls(
         List<URI> listenPeer,
         List<URI> listenClient,

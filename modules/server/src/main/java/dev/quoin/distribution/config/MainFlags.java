@@ -2,7 +2,7 @@ package dev.quoin.distribution.config;
 
 import java.util.List;
 
-/** The flags that most nodes need, by subject: what {@code --help} shows. */
+/** The commonly used flags that {@code --help} shows, grouped by subject. */
 record MainFlags(String subject, List<String> names) {
     static final List<MainFlags> ALL = List.of(
             new MainFlags("This member", List.of("name", "data-dir", "config-file", NodeKeys.MEMORY, "log-level")),

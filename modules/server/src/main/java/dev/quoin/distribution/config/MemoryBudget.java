@@ -10,11 +10,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The node's memory budget and its parts. The launcher does the arithmetic, because java has to be told the size of the
- * heap by {@code -Xmx}: {@code lib/launcher/memory} holds the table, {@code docs/tuning.md} explains it.
+ * The node's memory budget and its parts. The launcher computes them, because the heap size must be passed with {@code
+ * -Xmx}: {@code lib/launcher/memory} holds the table, {@code docs/tuning.md} explains it.
  */
 public final class MemoryBudget {
-    /** Where the launcher puts it: {@code all=BYTES,heap=BYTES,...}. */
+    /** The system property that the launcher sets: {@code all=BYTES,heap=BYTES,...}. */
     public static final String PROPERTY = "quoin.memory";
 
     private static final String ALL = "all";
@@ -26,7 +26,7 @@ public final class MemoryBudget {
 
     private MemoryBudget() {}
 
-    /** The one of this process. Without the launcher there is none: every part keeps its own default. */
+    /** Returns this process's budget. Without the launcher it is empty, and every part keeps its default. */
     public static MemoryBudget ofLauncher() {
         return parse(System.getProperty(PROPERTY, ""));
     }
@@ -51,14 +51,14 @@ public final class MemoryBudget {
         return parts.isEmpty() ? spec : spec.sized(part -> parts.getOrDefault(part, 0L));
     }
 
-    /** The bound on the heap for one kind of request: a share of the heap, at most the usual bound. */
+    /** Returns the heap limit for one kind of request: a fraction of the heap, capped at the usual limit. */
     public long ofHeap(int divisor, long usual) {
         Long heap = parts.get(MemoryPart.HEAP);
         return heap == null ? usual : Math.min(usual, heap / divisor);
     }
 
     /**
-     * Refuses a budget that the launcher does not know of, since the heap then has another size.
+     * Rejects a budget that the launcher did not see, because the heap was not sized for it.
      *
      * @throws ConfigException naming the value
      */
@@ -71,12 +71,12 @@ public final class MemoryBudget {
         }
     }
 
-    /** The text of the whole, for people; empty without a budget. */
+    /** Returns the total in human-readable form, or an empty string if there is no budget. */
     public String text() {
         return all == 0 ? "" : ConfigType.bytes(all);
     }
 
-    /** The split, for people: a line for each part. */
+    /** Returns a table with one line for each part. */
     public String table() {
         if (parts.isEmpty()) {
             return "";

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The node's own configuration keys, in the order of help. Names, defaults and meanings are etcd's, but for the ones
- * that choose plugins.
+ * The node's own configuration keys, in help order. Names, defaults and meanings are etcd's, except for the keys that
+ * select plugins.
  */
 public final class NodeKeys {
-    /** What zap, the only logger etcd has, is called. */
+    /** The name of etcd's only logger. */
     static final String LOGGER = "zap";
 
     static final String MEMORY = "memory";
 
-    /** A folder of plugins beside that of the distribution. */
+    /** An additional plugin directory outside the distribution. */
     public static final String PLUGIN_DIR = "plugin-dir";
 
     private NodeKeys() {}
@@ -26,7 +26,7 @@ public final class NodeKeys {
         return spec(Map.of());
     }
 
-    /** The same, where a distribution has its own defaults for the keys that choose plugins. */
+    /** Returns the node's keys, with a distribution's defaults for the keys that select plugins. */
     public static ConfigSpec spec(Map<String, String> defaults) {
         ConfigSpec.Builder spec = ConfigSpec.builder();
         member(spec);

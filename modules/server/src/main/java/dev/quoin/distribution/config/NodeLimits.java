@@ -3,7 +3,7 @@ package dev.quoin.distribution.config;
 import dev.quoin.api.config.ConfigValues;
 import java.time.Duration;
 
-/** What a node refuses, and what comes first under load. Sizes in bytes. */
+/** A node's limits and its priorities under load. Sizes are in bytes. */
 public record NodeLimits(
         long quotaBytes,
         int maxTxnOps,

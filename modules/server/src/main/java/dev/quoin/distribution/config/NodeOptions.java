@@ -14,14 +14,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's configuration, typed and checked against itself.
+ * The node's typed and validated configuration.
  *
- * @param corruption how members are compared
- * @param compaction which history the leader gives up by itself
- * @param auth how users are known
- * @param limits what is refused
- * @param urls where it listens, and what it tells others
- * @param plugins the names of the chosen providers
+ * @param corruption the corruption checks between members
+ * @param compaction automatic compaction
+ * @param auth user authentication
+ * @param limits request and storage limits
+ * @param urls the listen and advertise URLs
+ * @param plugins the names of the selected providers
  */
 public record NodeOptions(
         Identity identity,
@@ -38,34 +38,34 @@ public record NodeOptions(
     private static final int MAX_HASHING = 8;
 
     /**
-     * Which member this is.
+     * The member's name and directories.
      *
-     * @param dataDir where everything of this member lies
-     * @param walDir where the log lies, if not in the data directory
+     * @param dataDir the data directory
+     * @param walDir the WAL directory, or null if the log is in the data directory
      */
     public record Identity(
             String name, Path dataDir, @Nullable Path walDir) {}
 
     /**
-     * How a member without data gets into its cluster.
+     * Bootstrap options.
      *
-     * @param cluster the members that a new cluster begins with, or that the one to join has
-     * @param source where the cluster is looked up that {@code cluster} does not tell, null where it does
-     * @param existing whether it joins a cluster that exists
-     * @param forceNew whether a member with data goes on as the only one of its cluster
+     * @param cluster the members of the new cluster, or of the cluster to join
+     * @param source the discovery source, or null if {@code cluster} lists the members
+     * @param existing whether the member joins an existing cluster
+     * @param forceNew whether a member with data restarts as a single-member cluster
      */
     public record Joining(InitialCluster cluster, @Nullable ClusterSource source, boolean existing, boolean forceNew) {}
 
     /**
-     * Which changes of members are taken.
+     * Restrictions on membership changes.
      *
-     * @param maxLearners how many learners the cluster may have
-     * @param strict whether changes that endanger the quorum are refused
+     * @param maxLearners the maximum number of learners
+     * @param strict whether changes that endanger the quorum are rejected
      */
     public record Reconfiguration(int maxLearners, boolean strict) {}
 
     /**
-     * How soon a lost leader is replaced.
+     * Leader election timing.
      *
      * @param heartbeat time between heartbeats
      * @param election time without a leader before an election
@@ -89,19 +89,19 @@ public record NodeOptions(
     }
 
     /**
-     * What is on the disk, and since when.
+     * Durability options.
      *
-     * @param snapshotCount applied entries after which the log may be cut
-     * @param syncBytes applied requests of this size, in bytes, after which the store is made durable
-     * @param unsafeNoFsync whether the log is left to the operating system, which writes it to the disk some time
+     * @param snapshotCount the number of applied entries after which the log may be truncated
+     * @param syncBytes the bytes of applied requests after which the store is synced
+     * @param unsafeNoFsync whether to skip fsync for the log
      */
     public record Durability(long snapshotCount, long syncBytes, boolean unsafeNoFsync) {}
 
     /**
-     * The names of the chosen providers.
+     * The names of the selected providers.
      *
-     * @param log null where the consensus engine keeps the log
-     * @param auth empty where the flags that are given decide
+     * @param log null if the consensus engine stores the log
+     * @param auth empty if the given flags select the providers
      */
     public record Chosen(
             String backend,
@@ -114,7 +114,7 @@ public record NodeOptions(
     /**
      * Reads the node's values.
      *
-     * @throws ConfigException for values that do not fit each other
+     * @throws ConfigException if values conflict
      */
     public static NodeOptions of(ConfigValues values) {
         String name = values.text("name");
@@ -152,7 +152,7 @@ public record NodeOptions(
         return values.optionalText(key).filter(text -> !text.isEmpty()).map(Path::of);
     }
 
-    /** As many passwords are hashed at a time as half the processors can. */
+    /** Limits concurrent password hashing to half of the processors. */
     private static AuthOptions auth(ConfigValues values) {
         return AuthOptions.of(
                 values.text("auth-token"),
@@ -161,7 +161,7 @@ public record NodeOptions(
                 Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MAX_HASHING));
     }
 
-    /** The same with the members that were looked up. */
+    /** Returns a copy with the discovered members. */
     public NodeOptions withCluster(InitialCluster found) {
         return new NodeOptions(
                 identity,
@@ -192,8 +192,8 @@ public record NodeOptions(
     }
 
     /**
-     * Like etcd, a name alone is enough: the default cluster is then one of this name, at the URLs that this member
-     * advertises.
+     * As in etcd, a name alone is enough: the default is a single-member cluster with that name and the advertised
+     * URLs.
      */
     private static InitialCluster cluster(ConfigValues values, String name, List<URI> advertised) {
         String token = values.text("initial-cluster-token");
@@ -203,12 +203,12 @@ public record NodeOptions(
     }
 
     /**
-     * Checks what counts only for a member without data.
+     * Validates the options that apply only to a member without data.
      *
-     * @throws ConfigException naming what does not fit
+     * @throws ConfigException naming the conflict
      */
     public void checkBootstrap() {
-        // What was looked up was compared with the URLs that this member advertises already, by address.
+        // Discovery has already matched this member's advertised URLs by address.
         if (joining.existing || joining.source != null) {
             joining.cluster.checkJoin(identity.name);
         } else {

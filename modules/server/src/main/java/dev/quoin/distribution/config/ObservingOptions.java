@@ -8,11 +8,11 @@ import dev.quoin.core.server.MeteringOptions;
 import java.util.List;
 
 /**
- * What a node shows of itself.
+ * Observability options.
  *
- * @param extensive whether it also keeps the histogram that etcd keeps on request only
- * @param debugging whether its threads can be listed and its running recorded, over HTTP
- * @param metering what is measured of requests, and logged as slow
+ * @param extensive whether to keep the histogram that is optional in etcd
+ * @param debugging whether thread dumps and flight recordings are served over HTTP
+ * @param metering the request metrics and slow-request thresholds
  */
 public record ObservingOptions(boolean extensive, boolean debugging, MeteringOptions metering) {
     static void addTo(ConfigSpec.Builder spec) {
@@ -36,7 +36,7 @@ public record ObservingOptions(boolean extensive, boolean debugging, MeteringOpt
                         "Log unary calls that take longer.");
     }
 
-    /** Reads them. */
+    /** Reads the options. */
     public static ObservingOptions of(ConfigValues values) {
         return new ObservingOptions(
                 values.text("metrics").equals("extensive"),

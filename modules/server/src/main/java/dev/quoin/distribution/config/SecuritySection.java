@@ -3,14 +3,14 @@ package dev.quoin.distribution.config;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The two sections of etcd's configuration file that hold what its TLS flags say, under shorter names. */
+/** The two TLS sections of etcd's configuration file. Their keys are short forms of the TLS flags. */
 enum SecuritySection {
-    /** Of the listeners for clients. */
+    /** Settings for client listeners. */
     CLIENT(
             "client-transport-security",
             "",
             Map.of("allowed-cn", "client-cert-allowed-cn", "allowed-hostname", "client-cert-allowed-hostname")),
-    /** Of the listeners for other members. */
+    /** Settings for peer listeners. */
     PEER(
             "peer-transport-security",
             "peer-",
@@ -18,10 +18,10 @@ enum SecuritySection {
                     "allowed-cn", "peer-cert-allowed-cn",
                     "allowed-hostname", "peer-cert-allowed-hostname",
                     "client-cert-auth", "peer-client-cert-auth",
-                    // So has the sample file of etcd 3.3.
+                    // The spelling in the sample file of etcd 3.3.
                     "peer-client-cert-auth", "peer-client-cert-auth"));
 
-    /** What a section may hold, but for the names that differ from those of the flags. */
+    /** Keys whose flag name is the section's prefix followed by the key. */
     private static final String SAME =
             "cert-file|key-file|client-cert-file|client-key-file|client-cert-auth|trusted-ca-file|ca-file|auto-tls|skip-client-san-verification";
 
@@ -47,7 +47,7 @@ enum SecuritySection {
         return null;
     }
 
-    /** The flag that says the same as a key of the section; null where etcd has no such key. */
+    /** Returns the flag that corresponds to a key of the section, or null if etcd has no such key. */
     @Nullable
     String flag(String key) {
         String other = others.get(key);

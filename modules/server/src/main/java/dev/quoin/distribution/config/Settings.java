@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was given, from all sources by etcd's precedence: with a configuration file, that alone; else flags, then
- * variables. Still texts: each provider reads its own with its own spec.
+ * The settings from all sources, with etcd's precedence: only the configuration file if there is one, otherwise flags
+ * and then variables. Values remain strings until a provider's spec parses them.
  */
 public final class Settings {
     private final ConfigSpec node;
@@ -73,7 +73,7 @@ public final class Settings {
         return new Settings(node, table, texts, environment.origins(), gone, environment.unknown(), null, line.help());
     }
 
-    /** Which help was asked for. */
+    /** Returns the requested help. */
     public HelpWanted help() {
         return help;
     }
@@ -83,7 +83,7 @@ public final class Settings {
         return texts.get(flag);
     }
 
-    /** Says where the value of a flag comes from: a file, a variable, a flag, or nowhere. */
+    /** Returns the origin of a flag's value: a file, a variable, a flag or the default. */
     public String origin(String flag) {
         if (!texts.containsKey(flag)) {
             return "default";
@@ -92,8 +92,8 @@ public final class Settings {
     }
 
     /**
-     * An error with what the operator can find: a flag that it names may stand in a variable or a file. What is wrong
-     * with arguments stays as it is.
+     * Prefixes an error with the variables or file that set the flags it mentions, so that the operator can find them.
+     * Errors about command-line arguments are returned unchanged.
      */
     public RuntimeException named(RuntimeException error) {
         String message = String.valueOf(error.getMessage());
@@ -112,22 +112,22 @@ public final class Settings {
                 && (end == message.length() || "-abcdefghijklmnopqrstuvwxyz".indexOf(message.charAt(end)) < 0);
     }
 
-    /** Every key that was looked for. */
+    /** Returns all known flags. */
     public FlagTable table() {
         return table;
     }
 
-    /** The configuration file, where there is one. */
+    /** Returns the configuration file, or null. */
     public @Nullable Path file() {
         return file;
     }
 
-    /** The given keys that etcd has no more, as the operator calls them, and what happens instead. */
+    /** Returns the given keys that etcd has removed, as the operator spelled them, each with an explanation. */
     public Map<String, String> gone() {
         return gone;
     }
 
-    /** Variables with our or etcd's prefix that nobody knows. */
+    /** Returns the unknown variables that have Quoin's or etcd's prefix. */
     public List<String> unknownVariables() {
         return unknownVariables;
     }
@@ -144,8 +144,8 @@ public final class Settings {
     }
 
     /**
-     * A provider's values. A key that bears the name of one of the node's (as {@code heartbeat-interval} of an engine)
-     * takes the node's value unless it was given itself.
+     * Returns a provider's values. If a key is unset and the node has a key of the same name, such as {@code
+     * heartbeat-interval}, it inherits the node's value.
      */
     public ConfigValues of(Provider provider) {
         Map<String, String> own = new LinkedHashMap<>();
@@ -165,7 +165,7 @@ public final class Settings {
         return spec.read(own, flags::get);
     }
 
-    /** Providers that are chosen by a bare key of theirs that was given. */
+    /** Returns the providers that are selected implicitly because one of their bare keys is set. */
     public Set<String> chosenByFlag() {
         Set<String> owners = new TreeSet<>();
         for (String name : texts.keySet()) {
@@ -178,9 +178,9 @@ public final class Settings {
     }
 
     /**
-     * Refuses a key of the node that only means something to a provider which does not know it.
+     * Rejects a node key that is set although the provider that must implement it does not declare it.
      *
-     * @throws ConfigException naming both
+     * @throws ConfigException naming the key and the provider
      */
     public void requireTaken(String key, Provider provider) {
         if (texts.containsKey(key) && provider.configSpec().key(key).isEmpty()) {
@@ -190,9 +190,9 @@ public final class Settings {
     }
 
     /**
-     * Refuses keys of providers that were found but not chosen, because they would have no effect.
+     * Rejects flags of unselected providers, because they would have no effect.
      *
-     * @throws ConfigException naming the first
+     * @throws ConfigException naming the first such flag
      */
     public void requireOwners(List<? extends Provider> chosen) {
         TreeSet<String> names = new TreeSet<>();

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Reads files that people write, with or without the mark that some editors put before the text. */
+/** Reads user-edited text files, with or without a byte order mark. */
 public final class TextFile {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 

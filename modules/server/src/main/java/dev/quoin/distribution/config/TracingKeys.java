@@ -5,7 +5,7 @@ import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.config.ConfigValues;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of traces, which are etcd's. Where traces go is a plugin, which has all but the first too. */
+/** etcd's tracing keys. The exporter is a plugin, which also declares all keys except the first. */
 public final class TracingKeys {
     private static final String ENABLE = "enable-distributed-tracing";
     private static final String PROVIDER = "tracing";
@@ -33,7 +33,7 @@ public final class TracingKeys {
                         "Calls per million to trace although the client sent no trace context.");
     }
 
-    /** The name of the provider; null when nothing is traced. */
+    /** Returns the provider's name, or null if tracing is disabled. */
     public static @Nullable String provider(ConfigValues values) {
         return values.flag(ENABLE) ? values.text(PROVIDER) : null;
     }

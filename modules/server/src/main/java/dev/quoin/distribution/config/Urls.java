@@ -9,10 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Lists of URLs in configuration, held to the form that etcd asks for, with its texts. Sorted and without repeats, as
- * etcd keeps them.
- */
+/** Parses URL lists with etcd's rules and error messages. As in etcd, the lists are sorted and deduplicated. */
 public final class Urls {
     private Urls() {}
 
@@ -30,7 +27,7 @@ public final class Urls {
         return List.copyOf(sorted);
     }
 
-    /** The one place where addresses are read: what stands around one does not count, nor the case of its scheme. */
+    /** Parses one URL, ignoring surrounding whitespace and the case of the scheme. All URLs pass through here. */
     private static URI parse(String key, String given) {
         String text = given.strip();
         URI url;
@@ -59,7 +56,7 @@ public final class Urls {
         return new UsageException("invalid value \"" + text + "\" for --" + key + ": " + why);
     }
 
-    /** One colon that parts host and port, or an IPv6 address in brackets before it. */
+    /** Requires exactly one colon between host and port, not counting those in a bracketed IPv6 address. */
     private static boolean isHostPort(String authority) {
         if (authority == null) {
             return false;
@@ -69,7 +66,7 @@ public final class Urls {
         return colon > bracket && (bracket >= 0 || authority.indexOf(':') == colon);
     }
 
-    /** Refuses URLs to listen on that name a host instead of an address. */
+    /** Rejects listen URLs with an invalid port or with a host name other than localhost. */
     public static void checkBindable(String key, List<URI> urls) {
         for (URI url : urls) {
             if (!ListenUrl.isUnix(url) && !host(url).equals("localhost") && !isAddress(host(url))) {
@@ -79,7 +76,7 @@ public final class Urls {
         }
     }
 
-    /** Refuses URLs for others without a host. */
+    /** Rejects advertised URLs without a host. */
     public static void checkReachable(String key, List<URI> urls) {
         for (URI url : urls) {
             if (!ListenUrl.isUnix(url) && host(url).isEmpty()) {
@@ -105,7 +102,7 @@ public final class Urls {
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** By form only: a name must never be looked up here. */
+    /** Checks only the syntax: this must never cause a DNS lookup. */
     private static boolean isAddress(String host) {
         return host.matches("(25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}")
                 || host.matches("[0-9a-fA-F:.]*:[0-9a-fA-F:.]*(%.+)?");

@@ -1,10 +1,10 @@
 package dev.quoin.distribution.config;
 
-/** Arguments that cannot be understood. The message is one line; the process ends with code 2, as etcd's does. */
+/** Thrown for invalid arguments. The message is one line, and the process exits with code 2, as etcd does. */
 public final class UsageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** With the line to show. */
+    /** Creates an exception with a one-line message. */
     public UsageException(String message) {
         super(message);
     }

@@ -22,8 +22,8 @@ import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
- * Reads a YAML file whose values are texts, as they were typed. YAML would take {@code 1.10} or {@code 12e4} for a
- * number and write it in another way; here the key says what a value is.
+ * Reads a YAML file and keeps all scalars as written. YAML would convert {@code 1.10} or {@code 12e4} to a number and
+ * lose the spelling; here the key determines the type.
  */
 final class YamlFile {
     private final Path file;
@@ -32,7 +32,7 @@ final class YamlFile {
         this.file = file;
     }
 
-    /** The file's maps, lists and texts; null for what is empty. */
+    /** Returns the content as maps, lists and strings. Empty values are null. */
     static @Nullable Object read(Path file) {
         return new YamlFile(file).root();
     }

@@ -3,19 +3,19 @@ package dev.quoin.distribution.config;
 import dev.quoin.api.config.ConfigType;
 import java.math.BigDecimal;
 
-/** The spellings that YAML has for switches and numbers, as texts that a flag takes. */
+/** Converts YAML's spellings of booleans and numbers to flag values. */
 public final class YamlWords {
-    /** The greatest exponent, which no key needs. Written out, {@code 1e999999999} would fill the memory. */
+    /** Larger than any key needs. Without a limit, expanding {@code 1e999999999} would exhaust the heap. */
     private static final int MAX_EXPONENT = 20;
 
     private YamlWords() {}
 
-    /** The text for a flag of a type. What is no spelling of the type stays as it is, and the flag refuses it. */
+    /** Converts a value to the flag's type. An invalid value is returned unchanged, for the flag to reject. */
     static String flag(ConfigType type, String value) {
         return switch (type) {
             case FLAG -> truth(value);
             case INTEGER, BYTES -> whole(value);
-            // As in etcd's files, a number alone counts nanoseconds.
+            // As in etcd's files, a number without a unit is in nanoseconds.
             case DURATION -> nanos(value);
             default -> value;
         };
@@ -44,7 +44,7 @@ public final class YamlWords {
         return !value.isEmpty() && value.chars().allMatch(c -> "+-.0123456789eE_".indexOf(c) >= 0);
     }
 
-    /** A whole number that is written with a point or an exponent, without them. */
+    /** Converts an integer written with a decimal point or an exponent to plain digits. */
     private static String whole(String value) {
         if (isWhole(value) || !isNumber(value)) {
             return value;

@@ -1,4 +1,4 @@
-/** Where a node's configuration comes from (arguments, variables, file), what it may hold, and what it means. */
+/** Reads and validates a node's configuration from arguments, environment variables and a file. */
 @NullMarked
 package dev.quoin.distribution.config;
 

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A member's data directory, held by this process alone until it is closed. Layout and rules: docs/formats.md. Not safe
- * for use by several threads.
+ * A member's data directory, locked by this process until it is closed. See docs/formats.md for the layout. Not
+ * thread-safe.
  */
 public final class DataDirectory implements AutoCloseable {
     static final String MEMBER = "member";
@@ -35,7 +35,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens or creates a data directory and takes hold of it.
+     * Opens or creates a data directory and locks it.
      *
      * @throws ConfigException naming the directory, when it cannot be used, belongs to something else, or another
      *     process holds it
@@ -60,9 +60,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * What a data directory says of itself, which another process may be using.
+     * Reads the identity of a data directory, which another process may be using.
      *
-     * @throws ConfigException naming the directory, when there is none or it is not Quoin's
+     * @throws ConfigException if the directory does not exist or is not Quoin's
      */
     public static MemberFile identityAt(Path path) {
         if (!Files.exists(path)) {
@@ -74,9 +74,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Returns the findings of a start in a data directory, which need not exist. Nothing is written.
+     * Runs the startup checks on a data directory, which need not exist, and returns its identity. Writes nothing.
      *
-     * @throws ConfigException naming the directory, when it belongs to something else
+     * @throws ConfigException if the directory belongs to another program
      */
     public static Optional<MemberFile> look(Path path) {
         ForeignFiles.check(path);
@@ -84,9 +84,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Whether a member has begun to live in it, so that what a cluster begins with plays no part any more.
+     * Returns true if the member has an identity and a log, so that the initial cluster no longer matters.
      *
-     * @param log where its consensus log lies
+     * @param log the directory of the consensus log
      */
     public static boolean isInUse(Path path, Path log) {
         if (!Files.exists(path.resolve(MEMBER).resolve(IDENTITY)) || !Files.isDirectory(log)) {
@@ -99,12 +99,12 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Where the consensus log of a data directory lies, unless it has a directory of its own. */
+    /** Returns the default directory of the consensus log. */
     public static Path logAt(Path path) {
         return path.resolve(MEMBER).resolve(LOG);
     }
 
-    /** What it says of itself; nothing where it is new. */
+    /** Returns the member's identity, or empty if the directory is new. */
     public Optional<MemberFile> identity() {
         return identity(path);
     }
@@ -124,7 +124,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Writes down durably whose it is. From then on it counts as in use. */
+    /** Durably writes the identity file, which marks the directory as initialized. */
     public void record(MemberFile identity) {
         Path draft = member.resolve(IDENTITY_DRAFT);
         try {
@@ -143,17 +143,17 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** The folder of all that is Quoin's. */
+    /** Returns the subdirectory that holds all of Quoin's files. */
     public Path member() {
         return member;
     }
 
-    /** Where the storage backend lives; created here. */
+    /** Returns the directory of the storage backend, creating it if necessary. */
     public Path store() {
         return inside("store");
     }
 
-    /** Where the consensus log lives, unless it has a directory of its own; created here. */
+    /** Returns the default directory of the consensus log, creating it if necessary. */
     public Path log() {
         return inside(LOG);
     }
@@ -166,7 +166,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Lets go of it. */
+    /** Releases the lock. */
     @Override
     public void close() {
         try {

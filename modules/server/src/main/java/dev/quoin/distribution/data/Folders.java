@@ -13,13 +13,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Makes folders that only their owner can read, durably. */
+/** Durably creates directories that only their owner can read. */
 public final class Folders {
     private static final String OWNER_ONLY = "rwx------";
 
     private Folders() {}
 
-    /** Creates a folder and those above it where they are missing. */
+    /** Creates a directory and any missing parents. */
     public static Path create(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             return folder;
@@ -32,7 +32,7 @@ public final class Folders {
             Files.createDirectory(
                     folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
         } catch (FileAlreadyExistsException e) {
-            // Another member may have made it since, whose directory lies beside ours.
+            // Another member with a sibling directory may have created it concurrently.
             if (!Files.isDirectory(folder)) {
                 throw e;
             }
@@ -55,24 +55,24 @@ public final class Folders {
         }
     }
 
-    /** Makes the names in a folder durable. */
+    /** Syncs a directory, which makes its entries durable. */
     public static void sync(Path folder) throws IOException {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
 
-    /** The line for a directory that the operating system does not let us use. */
+    /** Returns the error for an inaccessible data directory. */
     public static ConfigException cannotAccess(Path path, IOException why) {
         return cannotAccess("data directory", path, why);
     }
 
-    /** The same for a directory of another use. */
+    /** Returns the error for an inaccessible directory, described by {@code what}. */
     public static ConfigException cannotAccess(String what, Path path, IOException why) {
         return new ConfigException("cannot access " + what + " " + path + ": " + reason(why));
     }
 
-    /** The operating system's words, without the name of the file. */
+    /** Returns the operating system's error text without the file name. */
     public static String reason(IOException why) {
         return switch (why) {
             case AccessDeniedException e -> "permission denied";

@@ -12,22 +12,17 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Looks at what is in a data directory before anything is written there, so that nobody else's files are ever touched.
- */
+/** Inspects a data directory before the first write, so that files of other programs are never modified. */
 final class ForeignFiles {
     private static final Logger LOG = LoggerFactory.getLogger(ForeignFiles.class);
 
-    /**
-     * What a file system puts into its root by itself, and where authentication keeps certificates that it made, before
-     * there is any data.
-     */
+    /** Directories that may precede any data: one created by the file system, and one for generated certificates. */
     private static final Set<String> HARMLESS = Set.of("lost+found", "fixtures");
 
     /** Certificates and settings, which operators keep beside the data. */
     private static final Pattern SETTINGS = Pattern.compile(".+\\.(pem|crt|cer|key|csr|srl|conf|ya?ml|env)");
 
-    /** What a start that was cut off before the directory was recorded leaves behind. */
+    /** Files left by a startup that was interrupted before it wrote the identity. */
     private static final Set<String> BEGINNINGS = Set.of(DataDirectory.LOCK, DataDirectory.IDENTITY_DRAFT);
 
     private ForeignFiles() {}
@@ -77,7 +72,7 @@ final class ForeignFiles {
                 .log("found invalid file under data directory"));
     }
 
-    /** Says whether it can hold nobody's data: hidden files, settings, and folders of such. */
+    /** Returns true if the file cannot hold data: a hidden file, a settings file, or a directory of only such files. */
     private static boolean isHarmless(Path file) throws IOException {
         String name = file.getFileName().toString();
         if (name.startsWith(".") || HARMLESS.contains(name) || BEGINNINGS.contains(name)) {

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps etcd out of a log of ours, and us out of one of etcd's. An etcd that finds no {@code *.wal} in its log's folder
- * begins a new cluster and removes the folder. One that finds only files it cannot read ends, and touches nothing: so
- * there is always such a file.
+ * Keeps etcd and Quoin from using each other's log directories. If etcd finds no {@code *.wal} file, it starts a new
+ * cluster and removes the directory. If it finds only unreadable ones, it exits without changes. Every Quoin log
+ * directory therefore contains such a guard file.
  */
 public final class Guard {
     static final String FILE = "quoin.wal";
@@ -27,9 +27,9 @@ public final class Guard {
     private Guard() {}
 
     /**
-     * Makes sure that a folder is not the log of an etcd.
+     * Checks that a directory does not hold an etcd WAL.
      *
-     * @throws ConfigException naming the folder, if it is
+     * @throws ConfigException naming the directory, if it does
      */
     public static void requireNotEtcds(String what, Path log) {
         try (Stream<Path> files = Files.list(log)) {
@@ -45,7 +45,7 @@ public final class Guard {
         }
     }
 
-    /** Places the file in the folder of a log, durably, unless it is there. */
+    /** Durably creates the guard file in a log directory, unless it exists. */
     public static void place(Path log) {
         Path file = log.resolve(FILE);
         if (Files.exists(file)) {
@@ -63,7 +63,7 @@ public final class Guard {
         }
     }
 
-    /** Whether a file in the folder of a log is this one. */
+    /** Returns true if the file is the guard file. */
     static boolean is(Path file) {
         return file.endsWith(FILE);
     }

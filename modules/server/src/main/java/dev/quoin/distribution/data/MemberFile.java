@@ -12,12 +12,12 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a data directory says of itself, written once when it is created: docs/formats.md.
+ * The identity file of a data directory, written once at creation. See docs/formats.md.
  *
- * @param identity of the member and its cluster
- * @param backend the name of the storage backend that wrote it
- * @param consensus the name of the consensus engine that wrote it
- * @param life a number that no other directory has; 0 in those of early versions
+ * @param identity the member and cluster IDs
+ * @param backend the name of the storage backend that wrote the directory
+ * @param consensus the name of the consensus engine that wrote the directory
+ * @param life the unique data directory ID, or 0 if an early version created the directory
  */
 public record MemberFile(MemberIdentity identity, String backend, String consensus, long life) {
     static final int MAX_BYTES = 4096;
@@ -26,7 +26,7 @@ public record MemberFile(MemberIdentity identity, String backend, String consens
     private static final int FORMAT = 1;
     private static final String CHECKSUM = "crc32c ";
 
-    /** Of a directory that is being made. */
+    /** Creates the identity of a new data directory, with a random directory ID. */
     public static MemberFile create(MemberIdentity identity, String backend, String consensus) {
         return new MemberFile(identity, backend, consensus, new SecureRandom().nextLong(1, Long.MAX_VALUE));
     }

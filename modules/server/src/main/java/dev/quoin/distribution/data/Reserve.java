@@ -12,36 +12,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Room that a member puts by on the volumes it writes to, as files of no other use. When a volume is full to the last
- * byte, they are cut a piece at a time: so there is room to delete, to compact, and to start. Safe for use by any
- * thread.
+ * Disk space reserved in ballast files on the volumes that a member writes to. When a volume is full, its file is
+ * truncated in steps, which frees enough space to delete keys, compact and start. Thread-safe.
  */
 public final class Reserve {
     static final String FILE = "reserve";
 
     private static final Logger LOG = LoggerFactory.getLogger(Reserve.class);
     private static final long MOST_BYTES = 16L << 20;
-    /** On a small volume it takes this share. */
+    /** On a small volume, the reserve is the volume size divided by this. */
     private static final long SHARE = 16;
 
     private static final int PIECES = 4;
     private static final int BLOCK = 1 << 20;
-    /** It is filled up only where so many times as much stays free. */
+    /** The reserve is refilled only if the free space is at least this multiple of its size. */
     private static final int PLENTY = 4;
 
-    /** A start needs less. */
+    /** Enough free space for startup. */
     private static final long LEAST_AT_START = 2L << 20;
 
     private final List<Path> files;
     private volatile boolean isWhole;
 
-    /** @param folders those of the data and of the log; they may lie on one volume */
+    /** Creates a reserve in the data and log directories, which may be on the same volume. */
     public Reserve(Path... folders) {
         this.files =
                 List.of(folders).stream().map(folder -> folder.resolve(FILE)).toList();
     }
 
-    /** Before the member opens its files: makes sure that there is some room for that. */
+    /** Frees space for startup if necessary. Call this before the member opens its files. */
     public void beforeStart() {
         for (Path file : files) {
             if (usable(file) < LEAST_AT_START) {
@@ -50,7 +49,7 @@ public final class Reserve {
         }
     }
 
-    /** Gives a piece back to each volume that has nothing left. */
+    /** Releases part of the reserve on each volume that is nearly full. */
     public synchronized void give() {
         for (Path file : files) {
             if (usable(file) < size(file)) {
@@ -79,7 +78,7 @@ public final class Reserve {
         }
     }
 
-    /** Fills up what is missing, if there is plenty of room. */
+    /** Refills the reserve if there is ample free space. */
     public void fill() {
         if (isWhole) {
             return;
@@ -95,7 +94,7 @@ public final class Reserve {
             return false;
         }
         try (RandomAccessFile reserve = new RandomAccessFile(file.toFile(), "rw")) {
-            // not zeros, which some file systems keep without taking room for them
+            // Random data, because some file systems do not allocate space for zeros.
             SplittableRandom random = new SplittableRandom();
             byte[] block = new byte[BLOCK];
             for (long at = reserve.length(); at < size; at += BLOCK) {

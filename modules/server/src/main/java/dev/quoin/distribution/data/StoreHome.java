@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder of the storage backend: a numbered folder for each store, and an empty file {@code N.complete} beside each
- * that holds a whole state. The highest complete one counts; a file appears at once or not at all, so one store takes
- * the place of another at once. Layout and rules: docs/formats.md.
+ * The directory of the storage backend. Each store has a numbered subdirectory, and an empty file {@code N.complete}
+ * marks a store as complete. The complete store with the highest number is current, so creating a marker replaces the
+ * store atomically. See docs/formats.md.
  */
 public final class StoreHome implements BackendHome {
     private static final Logger LOG = LoggerFactory.getLogger(StoreHome.class);
@@ -40,19 +40,19 @@ public final class StoreHome implements BackendHome {
     private @Nullable StorageBackend present;
 
     /**
-     * Over a folder.
+     * Manages the stores in a directory.
      *
-     * @param opener opens a backend in a folder of its own
+     * @param opener opens a backend in the given subdirectory
      */
     public StoreHome(Path folder, Function<Path, StorageBackend> opener) {
         this(folder, opener, store -> true, null);
     }
 
     /**
-     * Over a folder whose present store is written again at the opening when it is not as it should be.
+     * Manages the stores in a directory, and rewrites the current store on open if its encryption must change.
      *
-     * @param fits tells whether the store in a folder is
-     * @param reserve what was put by for a full volume, if there is something
+     * @param fits returns true if the store in a directory needs no rewrite
+     * @param reserve the reserved disk space, or null
      */
     public StoreHome(
             Path folder, Function<Path, StorageBackend> opener, Predicate<Path> fits, @Nullable Reserve reserve) {
@@ -119,7 +119,7 @@ public final class StoreHome implements BackendHome {
         }
     }
 
-    /** Stores that were never completed, or that another has replaced, and what was needed to fill them. */
+    /** Removes incomplete and replaced stores and their scratch files. */
     private void removeOthers() throws IOException {
         for (String name : names()) {
             String number = name.endsWith(COMPLETE) ? name.substring(0, name.length() - COMPLETE.length()) : name;
@@ -155,7 +155,7 @@ public final class StoreHome implements BackendHome {
         }
     }
 
-    /** First the file that makes it count, so that a crash in between leaves nothing that looks whole. */
+    /** Deletes the marker first, so that a crash cannot leave a partial store that looks complete. */
     @Override
     public void forget(StorageBackend closed) {
         Integer number = replaced.remove(closed);

@@ -15,13 +15,14 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Opens the stores of a member: each in clear or encrypted, as it was written, and a new one as the operator wants it.
+ * Opens a member's stores. An existing store is opened as it was written, encrypted or not; a new one follows the
+ * configuration.
  *
- * @param config of the backend
+ * @param config the backend's configuration
  * @param owner the member
  */
 public record StoreOpener(StorageBackendProvider backend, ConfigValues config, Sealing sealing, MemberIdentity owner) {
-    /** Opens the store in a folder. */
+    /** Opens the store in a directory. */
     public StorageBackend open(Path folder) {
         boolean sealed = isNew(folder) ? sealing.isOn() : SealedBackendProvider.isSealed(folder);
         String name = "cluster %x member %x".formatted(owner.clusterId(), owner.memberId());
@@ -29,7 +30,7 @@ public record StoreOpener(StorageBackendProvider backend, ConfigValues config, S
         return PluginCalls.in(backend, () -> provider.open(config, new StorageBackendContext(folder, Node.tables())));
     }
 
-    /** Returns true when the store in a folder is as the operator wants stores to be. */
+    /** Returns true if the store is new or its encryption matches the configuration. */
     public boolean fits(Path folder) {
         return SealedBackendProvider.isSealed(folder) == sealing.isOn() || isNew(folder);
     }

@@ -1,4 +1,4 @@
-/** The data directory: whose it is, who has it open, and what wrote it. */
+/** The data directory: its identity, lock, stores and reserved space. */
 @NullMarked
 package dev.quoin.distribution.data;
 

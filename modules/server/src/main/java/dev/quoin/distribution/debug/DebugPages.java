@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /debug/vars}, and for operators who have asked for it the threads and a recording of the running node. */
+/** Serves {@code /debug/vars} and, if enabled, thread dumps and flight recordings. */
 public final class DebugPages implements Pages {
     private static final String INDEX = """
             /debug/vars                  settings, memory and the state of consensus, as JSON
@@ -20,10 +20,10 @@ public final class DebugPages implements Pages {
     private final Map<String, PageHandler> pages;
 
     /**
-     * Makes the pages.
+     * Creates the pages.
      *
-     * @param agent does what takes long
-     * @param deep whether threads and recordings are shown too
+     * @param agent runs the slow work
+     * @param deep whether to serve thread dumps and recordings
      */
     public DebugPages(Supplier<ConsensusStatus> consensus, long memberId, Agent agent, boolean deep) {
         PageHandler vars = onAgent(agent, () -> Variables.page(consensus.get(), memberId));

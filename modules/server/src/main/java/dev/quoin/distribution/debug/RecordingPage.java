@@ -17,10 +17,7 @@ import jdk.jfr.Recording;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Records what the node does for some seconds, with Java's flight recorder. One recording at a time, bounded in time
- * and size.
- */
+/** Serves a Java Flight Recorder profile. Only one recording runs at a time, limited in duration and size. */
 final class RecordingPage implements PageHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RecordingPage.class);
     private static final int DEFAULT_SECONDS = 10;
@@ -49,7 +46,7 @@ final class RecordingPage implements PageHandler {
         }
     }
 
-    /** 0 for what is not allowed. */
+    /** Returns the requested duration, or a value below 1 if it is invalid. */
     private static int seconds(String text) {
         if (text.isEmpty()) {
             return DEFAULT_SECONDS;

@@ -31,9 +31,7 @@ final class Variables {
                 out.append('\n').toString());
     }
 
-    /**
-     * As the operator gave them: without what the launcher tells the virtual machine, which ends with the main class.
-     */
+    /** Returns the operator's arguments, without the launcher's JVM options and main class. */
     private static List<String> arguments() {
         List<String> all = commandLine();
         List<String> shown = new ArrayList<>(List.of("quoin"));

@@ -1,4 +1,4 @@
-/** Pages that show a running node from inside. */
+/** Debug pages for a running node. */
 @NullMarked
 package dev.quoin.distribution.debug;
 

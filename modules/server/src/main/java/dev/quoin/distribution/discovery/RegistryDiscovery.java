@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The initial cluster from another cluster, {@code --discovery-token} and {@code --discovery-endpoints}. A node has no
- * client of its own: it borrows that of quoinctl, which is loaded only for this.
+ * Implements {@code --discovery-token} and {@code --discovery-endpoints}. The node has no client of its own, so it
+ * loads quoinctl's client for this purpose.
  */
 public final class RegistryDiscovery {
     private static final Logger LOG = LoggerFactory.getLogger(RegistryDiscovery.class);
@@ -27,10 +27,10 @@ public final class RegistryDiscovery {
     private RegistryDiscovery() {}
 
     /**
-     * Enters this member and waits until all others have entered themselves. Blocks for as long as that takes.
+     * Registers this member and blocks, without a timeout, until all others have registered.
      *
-     * @param home the distribution's folder
-     * @throws ConfigException when the registry refuses this member, or this distribution has no quoinctl
+     * @param home the distribution's directory
+     * @throws ConfigException if the registry rejects this member or the distribution has no quoinctl
      */
     public static InitialCluster find(NodeOptions options, ClusterSource.Registry registry, Path home) {
         LOG.atInfo()

@@ -8,11 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The domains in which the system looks for a name, as {@code /etc/resolv.conf} has them. A pod finds the services of
- * its cluster by them.
+ * The DNS search list from {@code /etc/resolv.conf}. Kubernetes pods need it to find services.
  *
- * @param domains in order
- * @param dots a name with fewer dots is looked for in the domains first
+ * @param domains the search domains, in order
+ * @param dots a name with fewer dots is tried in the search domains first
  */
 record SearchList(List<String> domains, int dots) {
     private static final Path SYSTEM = Path.of("/etc/resolv.conf");
@@ -23,7 +22,7 @@ record SearchList(List<String> domains, int dots) {
         domains = List.copyOf(domains);
     }
 
-    /** That of the system; without any domain where it has none. */
+    /** Returns the system's search list, which may be empty. */
     static SearchList ofSystem() {
         try {
             return of(Files.readAllLines(SYSTEM, StandardCharsets.ISO_8859_1));
@@ -43,7 +42,7 @@ record SearchList(List<String> domains, int dots) {
                 case "search", "domain" -> domains = rest;
                 case "options" -> dots = dots(rest, dots);
                 default -> {
-                    // Name servers are the JDK's business.
+                    // The JDK handles name servers.
                 }
             }
         }
@@ -57,7 +56,7 @@ record SearchList(List<String> domains, int dots) {
                 .reduce(before, (one, next) -> next);
     }
 
-    /** The names to ask for in place of one, in order. A dot at the end says that it is whole. */
+    /** Returns the names to query, in order. A trailing dot marks a fully qualified name. */
     List<String> namesFor(String name) {
         if (name.endsWith(".")) {
             return List.of(name);

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The initial cluster from DNS, {@code --discovery-srv}: {@code _etcd-server-ssl._tcp} gives members with https,
- * {@code _etcd-server._tcp} those without. A record that leads to one of this member's own peer URLs is this member;
- * the others get numbers for names, as with etcd.
+ * The initial cluster from DNS, {@code --discovery-srv}: {@code _etcd-server-ssl._tcp} gives members with https, {@code
+ * _etcd-server._tcp} those without. A record that resolves to one of this member's own peer URLs is this member; the
+ * others are named by number, as in etcd.
  */
 public final class SrvDiscovery {
     private static final Logger LOG = LoggerFactory.getLogger(SrvDiscovery.class);
@@ -37,9 +37,9 @@ public final class SrvDiscovery {
     }
 
     /**
-     * Looks the cluster up.
+     * Looks up the cluster.
      *
-     * @throws ConfigException when nothing is found, or this member is not among it
+     * @throws ConfigException if there are no records or none matches this member
      */
     public static InitialCluster find(NodeOptions options, ClusterSource.Srv srv) {
         return new SrvDiscovery(options, srv).find();
@@ -110,8 +110,8 @@ public final class SrvDiscovery {
     }
 
     /**
-     * Who has no address at the moment is another member all the same; left out, each member might found a cluster of
-     * those it could see.
+     * Returns this member's URL that matches the target, or null. A target that does not resolve still counts as
+     * another member. Otherwise each member might found a separate cluster from the members it can resolve.
      */
     private static @Nullable URI self(SrvRecords.Target target, Map<InetSocketAddress, URI> own) {
         try {

@@ -11,28 +11,27 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.InitialDirContext;
 
 /**
- * Looks up SRV records with the JDK's DNS client, at the name servers of the system, or at those that
- * {@code java.naming.provider.url} names. Only attributes of the DNS are read, which are texts: nothing that could be
- * turned into objects.
+ * Looks up SRV records with the JDK's DNS client, at the name servers of the system, or at those that {@code
+ * java.naming.provider.url} names. Only string attributes are read, so JNDI deserializes no objects.
  */
 @SuppressWarnings("BanJNDI")
 final class SrvRecords {
     private static final String FACTORY = "com.sun.jndi.dns.DnsContextFactory";
     private static final String TYPE = "SRV";
-    /** The first try takes so many milliseconds at most, each further one twice as many. */
+    /** Timeout of the first attempt in milliseconds. It doubles with each retry. */
     private static final String TIMEOUT = "1000";
 
     private static final String RETRIES = "3";
 
     private SrvRecords() {}
 
-    /** Where a service is offered; the host without the dot at its end. */
+    /** The address of a service. The host has no trailing dot. */
     record Target(String host, int port) {}
 
     /**
-     * Looks in the domains of a list too.
+     * Looks up a name, using the search list.
      *
-     * @throws NamingException when there are none, or nobody answers
+     * @throws NamingException if there are no records or no server responds
      */
     static List<Target> find(String name, SearchList search) throws NamingException {
         NamingException failure = new NamingException("no SRV records");
@@ -40,7 +39,7 @@ final class SrvRecords {
             try {
                 return find(whole);
             } catch (CommunicationException e) {
-                // Whoever does not answer will not know other names either.
+                // An unresponsive server would not resolve the other names either.
                 throw e;
             } catch (NamingException e) {
                 failure = whole.equals(name + ".") ? e : failure;

@@ -1,4 +1,4 @@
-/** Finds the members a cluster begins with where the configuration does not list them. */
+/** Discovers the initial cluster if the configuration does not list its members. */
 @NullMarked
 package dev.quoin.distribution.discovery;
 

@@ -4,10 +4,10 @@ import dev.quoin.api.host.Clock;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The thread of an agent. It sleeps only when it has nothing to do.
+ * The thread of an agent. It parks only when it has no work.
  *
- * <p>Before it sleeps and when it was woken, it lets others run first. Where processors are short, those hand over more
- * meanwhile, which is then done together. Where they are not, this costs a microsecond.
+ * <p>It yields before parking and after waking. If CPU is scarce, other threads submit more tasks meanwhile, which
+ * enlarges the batch. Otherwise the yield costs about 1 microsecond.
  */
 final class AgentThread extends Thread {
     final Visits visits;
@@ -17,8 +17,8 @@ final class AgentThread extends Thread {
     private final YieldStrategy yielding;
 
     /**
-     * Set before the thread looks into its inbox for the last time and sleeps; whoever adds to the inbox afterwards
-     * sees it and wakes it.
+     * Set before the last inbox check ahead of parking. A producer that adds a task after that check therefore sees the
+     * flag and unparks the thread, so no wakeup is lost.
      */
     private volatile boolean asleep;
 
@@ -35,10 +35,7 @@ final class AgentThread extends Thread {
         return asleep;
     }
 
-    /**
-     * Only the first of many offers pays for waking the thread. Two at once may; the second finds it awake, which does
-     * no harm.
-     */
+    /** Only the first of many offers pays for the unpark. Concurrent offers may both unpark, which is harmless. */
     void wake() {
         if (asleep) {
             asleep = false;
@@ -77,7 +74,7 @@ final class AgentThread extends Thread {
             return visits.standIn(guest);
         }
         boolean worked;
-        // Only a stand-in can hold it, for the rest of a batch that does not block.
+        // Only a substitute thread can hold the lock, and only for the rest of a non-blocking batch.
         own.running.lock();
         try {
             worked = own.batch();
@@ -90,7 +87,7 @@ final class AgentThread extends Thread {
 
     private void rest() {
         asleep = true;
-        // Between here and parking, whoever adds something sees that we are asleep, and parking then returns at once.
+        // From here on, producers see the flag and unpark this thread, so parking returns immediately.
         long limit = visits.sleepLimit();
         ThreadAgent guest = visits.guest();
         ThreadAgent served = guest == null ? own : guest;
@@ -104,7 +101,7 @@ final class AgentThread extends Thread {
             }
         }
         asleep = false;
-        // An interrupt means nothing here, but would keep the thread from sleeping and close the files it touches.
+        // Clear the interrupt: it has no meaning here, but would prevent parking and close file channels.
         Thread.interrupted();
     }
 }

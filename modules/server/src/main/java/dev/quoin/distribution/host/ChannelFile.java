@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/** A file behind a channel. */
+/** A file backed by a channel. */
 final class ChannelFile implements DiskFile {
     private static final int ZEROS = 1 << 18;
 
     private final FileChannel channel;
     private final boolean durable;
 
-    /** @param durable whether {@link #sync} does anything */
+    /** Wraps a channel. If {@code durable} is false, {@link #sync} does nothing. */
     ChannelFile(FileChannel channel, boolean durable) {
         this.channel = channel;
         this.durable = durable;

@@ -28,28 +28,28 @@ public final class FileDisk implements Disk {
     private volatile Runnable whenFull = () -> {};
     private volatile boolean closing;
 
-    /** Files in clear that are durable when they are told to be. */
+    /** Creates an unencrypted disk with fsync enabled. */
     public FileDisk() {
         this(true, Sealing.NONE);
     }
 
     /**
-     * Makes a disk.
+     * Creates a disk.
      *
-     * @param durable false leaves it to the operating system when what was written reaches the disk
-     * @param sealing says whether and how files are encrypted
+     * @param durable false to skip fsync
+     * @param sealing the encryption settings
      */
     public FileDisk(boolean durable, Sealing sealing) {
         this.durable = durable;
         this.sealing = sealing;
     }
 
-    /** Sets what makes room when a volume is full. */
+    /** Sets the task that frees space when a volume is full. */
     public void whenFull(Runnable task) {
         whenFull = task;
     }
 
-    /** From now on nobody waits for room: the process is to end. */
+    /** Stops all waiting for free space, because the process is shutting down. */
     public void close() {
         closing = true;
     }
@@ -77,7 +77,7 @@ public final class FileDisk implements Disk {
         return true;
     }
 
-    /** Java has no type for it; the texts are the operating system's. */
+    /** Matches the operating system's error texts, because Java has no exception type for a full disk. */
     private static boolean isFull(IOException failure) {
         String text = String.valueOf(failure.getMessage());
         return text.contains("No space left") || text.contains("quota exceeded");

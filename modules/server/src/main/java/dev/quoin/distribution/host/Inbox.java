@@ -2,7 +2,7 @@ package dev.quoin.distribution.host;
 
 import org.jctools.queues.MpscArrayQueue;
 
-/** The tasks that wait for an agent. Any thread offers; one thread at a time runs them. */
+/** An agent's task queue. Any thread may offer tasks; one thread at a time runs them. */
 final class Inbox {
     private static final Runnable NOTHING = () -> {};
 
@@ -11,7 +11,7 @@ final class Inbox {
 
     Inbox(int capacity) {
         this.capacity = capacity;
-        // The queue rounds its capacity up to a power of two, and wants two at least.
+        // The queue rounds its capacity up to a power of two and requires at least 2.
         this.tasks = new MpscArrayQueue<>(Math.max(2, capacity));
     }
 
@@ -27,7 +27,7 @@ final class Inbox {
         return tasks.size() > capacity / 2;
     }
 
-    /** Runs what is waiting, at most one inbox full, so that timers and the end of the batch are never starved. */
+    /** Runs at most {@code capacity} tasks, so that timers and the end-of-batch callback are never starved. */
     boolean drain() {
         int done = 0;
         for (Runnable task; done < capacity && (task = tasks.poll()) != null; done++) {
@@ -37,8 +37,8 @@ final class Inbox {
     }
 
     /**
-     * Runs what was accepted and leaves the inbox full for ever, so that an offer which did not notice in time that the
-     * agent closes is either run or refused.
+     * Runs the accepted tasks and leaves the inbox permanently full, so that an offer that races with closing is either
+     * run or rejected.
      */
     void seal(Runnable afterBatch) {
         boolean sealed;

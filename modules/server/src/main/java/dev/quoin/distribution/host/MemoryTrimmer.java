@@ -6,17 +6,17 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Gives memory back to the system once a node has little to do. After load, the JVM keeps a heap as large as its
- * garbage was, and the C library keeps what the storage engine freed; both let go only when they are asked. It takes
- * some tens of milliseconds, so it waits for a quiet moment.
+ * Returns memory to the operating system when the node becomes idle. After load, the JVM keeps its enlarged heap and
+ * the C library keeps the memory that the storage engine freed, until each is asked to release it. Releasing takes tens
+ * of milliseconds, so it waits for a quiet period.
  */
 public final class MemoryTrimmer implements AutoCloseable {
     private static final long CHECK_NANOS = Duration.ofSeconds(2).toNanos();
     /** The share of one core above which a node counts as busy. */
     private static final double BUSY = 0.2;
-    /** So many checks in a row must find little to do. */
+    /** The number of consecutive idle checks before memory is released. */
     private static final int QUIET_CHECKS = 2;
-    /** After so many checks, the pools for large answers have freed their unused pieces. */
+    /** After this many checks, the pools for large responses have freed their unused chunks. */
     private static final int LATE_CHECKS = 12;
 
     private static final int INBOX = 2;
@@ -26,15 +26,15 @@ public final class MemoryTrimmer implements AutoCloseable {
     private final Runnable release;
     private final Runnable releaseLate;
     private Duration before;
-    /** Checks in a row that found little to do, counted from the last load. */
+    /** Consecutive idle checks since the last load. */
     private int quiet = LATE_CHECKS;
 
     /**
-     * Watches a process.
+     * Monitors a process.
      *
-     * @param processorTime what the process has used so far
-     * @param release gives memory back
-     * @param releaseLate gives back what became free since then
+     * @param processorTime returns the CPU time used so far
+     * @param release releases memory
+     * @param releaseLate releases memory that was freed after {@code release} ran
      */
     MemoryTrimmer(Host host, Supplier<Duration> processorTime, Runnable release, Runnable releaseLate) {
         this.processorTime = processorTime;
@@ -72,7 +72,7 @@ public final class MemoryTrimmer implements AutoCloseable {
         agent.schedule(CHECK_NANOS, this::check);
     }
 
-    /** Gives back what can be given back now. */
+    /** Shrinks the Java heap and the native heap. */
     private static void releaseNow() {
         System.gc();
         NativeHeap.trim();

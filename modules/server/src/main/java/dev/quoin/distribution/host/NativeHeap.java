@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The C library's heap, from which storage engines take their memory. */
 final class NativeHeap {
-    /** glibc's {@code int malloc_trim(size_t)}; null where the C library has none. */
+    /** glibc's {@code int malloc_trim(size_t)}; null if the C library has none. */
     private static final @Nullable MethodHandle TRIM = find();
 
     private NativeHeap() {}

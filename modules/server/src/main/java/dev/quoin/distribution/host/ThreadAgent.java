@@ -5,18 +5,18 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * An agent with a platform thread of its own. Handing it a task while that thread is awake costs one compare-and-set
- * and a few reads. A batch may also run on another agent's thread: {@link Visits}.
+ * An agent with a dedicated platform thread. While the thread is awake, submitting a task costs one compare-and-set and
+ * a few reads. A batch may also run on another agent's thread; see {@link Visits}.
  */
 final class ThreadAgent implements Agent {
     final Inbox inbox;
     final Timers timers = new Timers();
     final AgentThread thread;
 
-    /** Held for the time of a batch. It is contended only around a visit. */
+    /** Held during a batch, so that batches never overlap. Contended only around a visit. */
     final ReentrantLock running = new ReentrantLock();
 
-    /** The thread that new work wakes: the agent's own, or the one that stands in for it. */
+    /** The thread to wake for new work: the agent's own, or its substitute during a visit. */
     volatile AgentThread serving;
 
     volatile boolean closing;
@@ -57,7 +57,7 @@ final class ThreadAgent implements Agent {
         if (closing || !inbox.offer(task)) {
             return false;
         }
-        // Were it to fill up while the thread sleeps, others would be refused.
+        // If the inbox filled up while the thread sleeps, other offers would be rejected.
         if (urgent.getAsBoolean() || inbox.isHalfFull()) {
             wake();
         }
@@ -96,14 +96,14 @@ final class ThreadAgent implements Agent {
         }
     }
 
-    /** The agent's own thread looks for work before it sleeps, also after a visit; so it wakes nobody. */
+    /** The agent's own thread needs no wakeup: it checks for work before parking, even after a visit. */
     void wake() {
         if (Thread.currentThread() != thread) {
             serving.wake();
         }
     }
 
-    /** Runs what is due and what waits, and says whether there was any. The caller holds {@link #running}. */
+    /** Runs due timers and queued tasks, and returns true if there were any. The caller holds {@link #running}. */
     boolean batch() {
         if (failed) {
             return false;
@@ -121,7 +121,7 @@ final class ThreadAgent implements Agent {
         }
     }
 
-    /** Runs the last tasks, and keeps {@link #running} for ever. */
+    /** Runs the remaining tasks and never releases {@link #running}. */
     void end() {
         running.lock();
         try {

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * any thread.
  */
 public final class ThreadHost implements Host {
-    /** What the process ends with after {@link #fatal}. */
+    /** The exit code after {@link #fatal}. */
     public static final int FATAL_EXIT_CODE = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(ThreadHost.class);
@@ -29,36 +29,36 @@ public final class ThreadHost implements Host {
     private final IntConsumer halt;
     private volatile Blame blame = thrown -> null;
 
-    /** Knows what people should be told of something that was thrown; null where it is no more than that. */
+    /** Translates a failure into a more helpful message for the operator. */
     @FunctionalInterface
     public interface Blame {
-        /** One line, or null. */
+        /** Returns a one-line explanation, or null if there is none. */
         @Nullable
         String line(Throwable thrown);
     }
 
-    /** Made at its first use, which loads Java's providers of cryptography. */
+    /** Initialized lazily, because it loads Java's cryptography providers. */
     private static final class Secrets {
         static final SecureRandom GENERATOR = new SecureRandom();
     }
 
     /**
-     * A host whose fatal end ends the JVM at once, without shutdown hooks: they could write what must not be written
-     * any more.
+     * Creates a host that halts the JVM on a fatal error. Shutdown hooks are skipped, because further writes would be
+     * unsafe.
      */
     public ThreadHost() {
         this(new PrometheusMeters(false), new FileDisk());
     }
 
-    /** The same with meters and files of the caller's. */
+    /** Creates a host with the given meters and disk that halts the JVM on a fatal error. */
     public ThreadHost(PrometheusMeters meters, Disk disk) {
         this(meters, disk, Runtime.getRuntime()::halt);
     }
 
     /**
-     * The same with another fatal end.
+     * Creates a host with a custom fatal error handler.
      *
-     * @param halt gets the code that a process would end with; what is fatal is thrown when it returns
+     * @param halt receives the exit code; if it returns, the fatal error is thrown
      */
     public ThreadHost(PrometheusMeters meters, Disk disk, IntConsumer halt) {
         this.meters = meters;
@@ -66,7 +66,7 @@ public final class ThreadHost implements Host {
         this.halt = halt;
     }
 
-    /** Loads what takes time before there is a host. */
+    /** Preloads the random number generator, which is slow to initialize. */
     public static void prepare() {
         Secrets.GENERATOR.nextLong();
     }
@@ -104,7 +104,7 @@ public final class ThreadHost implements Host {
         return meters;
     }
 
-    /** Sets who is asked for a better reason than the one that {@link #fatal} is given. */
+    /** Sets the function that may replace the reason given to {@link #fatal} with a better one. */
     public void blame(Blame known) {
         blame = known;
     }

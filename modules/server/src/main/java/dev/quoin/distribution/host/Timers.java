@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * without the lock.
  */
 final class Timers {
-    /** Far enough to mean never, near enough that differences to it do not overflow. */
+    /** Large enough to mean never, small enough that differences do not overflow. */
     private static final long NEVER_NANOS = Long.MAX_VALUE / 4;
 
     private final AtomicLong numbers = new AtomicLong();
@@ -40,7 +40,7 @@ final class Timers {
 
         @Override
         public int compareTo(Entry other) {
-            // The clock may wrap: only differences of its values mean something.
+            // The clock may wrap, so only differences are meaningful.
             return due != other.due ? Long.signum(due - other.due) : Long.compare(number, other.number);
         }
     }
@@ -74,7 +74,7 @@ final class Timers {
         return !any;
     }
 
-    /** How long until the next one is due. */
+    /** Returns the time until the next timer is due. */
     long nanosToNext(Clock clock) {
         return any ? nextDue - clock.nanoTime() : NEVER_NANOS;
     }

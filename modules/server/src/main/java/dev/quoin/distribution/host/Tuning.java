@@ -3,15 +3,14 @@ package dev.quoin.distribution.host;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
+ * This module's optimizations. Zero or false disables one; benchmarks/tricks measures the effect.
  *
- * @param yieldMicros threads yield around their sleep while a yield takes less than this. Batches grow under load; a
- *     single client pays for the calls
- * @param visitMillis a thread runs the batch of the agent that it would wake, while hand-overs are less than this
- *     apart. Few clients cost fewer wake-ups; a timer can be this late when such a batch blocks
- * @param preloadLibraries libraries are loaded while the configuration is read. A start takes less time, and two
- *     threads more
- * @param trimMemory a node that has become quiet returns memory to the system. It stands still for one full collection
+ * @param yieldMicros threads yield before and after parking as long as a yield takes less than this. This enlarges
+ *     batches under load, but adds system calls for a single client
+ * @param visitMillis a thread runs another agent's batch instead of waking it, as long as handoffs are less than this
+ *     apart. This saves wakeups with few clients, but can delay a timer by this much if the batch blocks
+ * @param preloadLibraries loads libraries on two extra threads while the configuration is read, to speed up startup
+ * @param trimMemory an idle node returns memory to the system, at the cost of one full GC pause
  */
 public record Tuning(int yieldMicros, int visitMillis, boolean preloadLibraries, boolean trimMemory) {
     /** Reads the knobs. */

@@ -5,14 +5,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a thread that would wake another one and then sleep run that one's batch itself: a visit. With few clients this
- * spares two wake-ups for each hand-over.
+ * Inline execution, called a visit: a thread that would wake another agent and then park runs that agent's batch
+ * itself. With few clients, this saves two wakeups per handoff.
  *
- * <p>The batch may block. So the sleeping thread stands in for the visitor meanwhile: new work for the visitor's agent
- * wakes it. It cannot learn of that agent's timers without being woken, so it is visited only while it sleeps in short
- * naps. It does so while hand-overs follow each other closely.
+ * <p>The batch may block, so the visited agent's parked thread substitutes for the visitor: new work for the visitor's
+ * agent wakes it. The substitute sees that agent's timers only when it wakes. A thread is therefore visited only while
+ * it parks with a short timeout (naps), which it does while handoffs are frequent.
  *
- * <p>One object belongs to each agent, and serves both roles. Each side writes its own field before it reads the other
+ * <p>Each agent has one instance, which serves both roles. Each side writes its own field before it reads the other
  * side's, so at least one of them notices the other.
  */
 final class Visits {
@@ -20,7 +20,7 @@ final class Visits {
     private final Clock clock;
     private final long napNanos;
 
-    /** The agent of the visitor, for which this thread stands in. */
+    /** The visitor's agent, which this thread serves during a visit. */
     private final AtomicReference<@Nullable ThreadAgent> guest = new AtomicReference<>();
 
     private volatile boolean napping;
@@ -38,7 +38,7 @@ final class Visits {
         lastHandOver = napsUntil - napNanos;
     }
 
-    /** Notes that an agent has work from this thread's batch. Returns false where the caller must wake it. */
+    /** Plans a visit to an agent that got work from this batch. Returns false if the caller must wake it instead. */
     boolean plan(ThreadAgent next) {
         if (planned == null && napNanos > 0 && next != own && own.isCurrent() && !own.closing) {
             planned = next;
@@ -78,17 +78,17 @@ final class Visits {
         return guest.get();
     }
 
-    /** Runs a batch of the visitor's agent, and says whether it had work. */
+    /** Runs a batch of the visitor's agent and returns true if it had work. */
     boolean standIn(ThreadAgent agent) {
         boolean worked = runBatchOf(agent);
-        // The visitor may be back and asleep, and a lazy offer during this batch has woken nobody.
+        // The visitor may have returned and parked, and a lazy offer during this batch did not wake it.
         if (!agent.inbox.isEmpty()) {
             agent.wake();
         }
         return worked;
     }
 
-    /** How long this thread may sleep at most. To be asked right before it does. */
+    /** Returns the maximum time to park. Call this immediately before parking. */
     long sleepLimit() {
         boolean naps = napsUntil - clock.nanoTime() > 0;
         napping = naps;

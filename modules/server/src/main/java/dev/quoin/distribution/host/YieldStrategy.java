@@ -3,11 +3,11 @@ package dev.quoin.distribution.host;
 import dev.quoin.api.host.Clock;
 
 /**
- * Lets other threads run first. Where processors are short, they hand over more meanwhile, which is then done together.
- * A yield that takes long has met a thread that computes and hands nothing over; the next ones are then left out, so
- * that such threads do not hold up the others. Used by one thread.
+ * Yields so that, if CPU is scarce, other threads submit more tasks and batches grow. A slow yield indicates a
+ * CPU-bound thread that submits nothing, so the following yields are skipped with exponential backoff. Used by one
+ * thread.
  *
- * <p>So batches grow with the load of the machine, and no setting says how long to wait for more.
+ * <p>Batch size thus adapts to the machine's load without a configured delay.
  */
 final class YieldStrategy {
 
@@ -15,7 +15,7 @@ final class YieldStrategy {
 
     private final Clock clock;
     private final long longNanos;
-    /** How many yields follow a long one that are left out. It doubles with each long one. */
+    /** The number of yields to skip after a slow one. It doubles with each slow yield. */
     private int pause;
 
     private int toLeaveOut;
@@ -25,7 +25,7 @@ final class YieldStrategy {
         this.clock = clock;
     }
 
-    /** Yields, unless that took long lately. */
+    /** Yields, unless a recent yield was slow. */
     void yield() {
         if (longNanos == 0) {
             return;

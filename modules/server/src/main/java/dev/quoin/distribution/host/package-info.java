@@ -1,4 +1,4 @@
-/** The surroundings of a real process: threads, clocks, randomness and the operating system's files. */
+/** The production host: threads, clocks, randomness and files. */
 @NullMarked
 package dev.quoin.distribution.host;
 

@@ -4,10 +4,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Lines for people, as etcd's {@code --log-format=console} has them: columns parted by tabs, the event's own keys as
- * JSON at the end.
- */
+/** Encodes lines like etcd's {@code --log-format=console}: tab-separated columns, then the event's fields as JSON. */
 final class ConsoleLineEncoder extends EncoderBase<ILoggingEvent> {
     private static final byte[] NOTHING = {};
 

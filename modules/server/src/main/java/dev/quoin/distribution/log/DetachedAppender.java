@@ -35,7 +35,7 @@ final class DetachedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     /** The last line for which a wait timed out. The output counts as hung until that line is written. */
     private volatile @Nullable Line overdue;
 
-    /** @param event null to close the output */
+    /** A queued line. A null event closes the output. */
     private record Line(@Nullable ILoggingEvent event, CountDownLatch written) {}
 
     DetachedAppender(LoggerContext context, Appender<ILoggingEvent> output) {

@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The log files that gave way to fresh ones. They stand beside the present one, and have their time in the name, as
- * etcd names them.
+ * Manages rotated log files. As in etcd, they are stored next to the active file and have a timestamp in their names.
  */
 public final class FormerFiles {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS");
@@ -31,7 +30,7 @@ public final class FormerFiles {
     private final String begin;
     private final String end;
 
-    /** Of one file, which need not be there yet. */
+    /** Manages the rotated copies of a file, which need not exist yet. */
     public FormerFiles(Path present, RotationOptions options) {
         this.present = present.toAbsolutePath();
         this.options = options;
@@ -41,7 +40,7 @@ public final class FormerFiles {
         this.end = dot < 0 ? "" : name.substring(dot);
     }
 
-    /** Puts the present file aside. */
+    /** Renames the active file to a timestamped name. */
     public void add() throws IOException {
         ZoneId zone = options.localTime() ? ZoneId.systemDefault() : ZoneOffset.UTC;
         String time = TIME.format(Instant.now().atZone(zone));
@@ -49,9 +48,9 @@ public final class FormerFiles {
     }
 
     /**
-     * Does {@link #tidy} on a thread of its own: compressing takes long, and whoever logs is not to wait for it.
+     * Runs {@link #tidy} on a separate thread, so that compression does not delay logging.
      *
-     * @param failed takes the error
+     * @param failed receives any error
      */
     public void tidyLater(Consumer<IOException> failed) {
         Thread.ofPlatform().daemon().name("log-rotation").start(() -> {
@@ -63,7 +62,7 @@ public final class FormerFiles {
         });
     }
 
-    /** Removes what is too old or too much, and compresses the rest where that is wanted. */
+    /** Deletes files beyond the age and count limits, and compresses the rest if configured. */
     synchronized void tidy() throws IOException {
         List<Path> newestFirst;
         try (Stream<Path> files = Files.list(present.getParent())) {
@@ -97,7 +96,7 @@ public final class FormerFiles {
 
     private static void compress(Path file) throws IOException {
         Path target = file.resolveSibling(file.getFileName() + COMPRESSED);
-        // Who may not read the one must not read the other.
+        // The compressed file must have the same permissions as the original.
         Files.deleteIfExists(target);
         Files.createFile(target, PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(file)));
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(target))) {

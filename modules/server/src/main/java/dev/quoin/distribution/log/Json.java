@@ -17,7 +17,7 @@ public final class Json {
 
     /** Writes a value as JSON. */
     public static void value(StringBuilder out, @Nullable Object value) {
-        // Not by a switch over types: Java writes a class for it, before the first line is logged.
+        // A pattern switch would generate a class at run time and delay the first log line.
         if (value instanceof Collection<?> list) {
             list(out, list);
         } else if (value instanceof Map<?, ?> map) {

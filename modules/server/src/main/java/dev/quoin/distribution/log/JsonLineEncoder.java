@@ -4,10 +4,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
 import java.nio.charset.StandardCharsets;
 
-/**
- * One JSON object to a line, with the keys in the order and form of etcd's logger: level, ts, caller, msg, then the
- * event's own.
- */
+/** Encodes one JSON object per line, with etcd's keys and order: level, ts, caller, msg, then the event's fields. */
 final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
     private static final byte[] NOTHING = {};
 

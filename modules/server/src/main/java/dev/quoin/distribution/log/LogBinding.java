@@ -11,8 +11,8 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Gives Logback to SLF4J, which the launcher tells of this class. Logback's own provider would open every jar to look
- * for its configuration, at the cost of 40 ms a start. Nothing is logged before {@link Logging#start} says where to.
+ * Binds SLF4J to Logback; the launcher names this class. Logback's own provider would search every jar for a
+ * configuration, which adds 40 ms to startup. Nothing is logged until {@link Logging#start} sets the outputs.
  */
 public final class LogBinding implements SLF4JServiceProvider {
     private final LoggerContext context = new LoggerContext();

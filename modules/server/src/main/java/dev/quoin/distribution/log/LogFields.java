@@ -13,7 +13,7 @@ import org.slf4j.event.KeyValuePair;
 final class LogFields {
     private LogFields() {}
 
-    /** etcd's word: an error that ends the process is marked, and called fatal. */
+    /** Returns etcd's level name. An error that is marked as ending the process has the level fatal. */
     static String level(ILoggingEvent event) {
         if (event.getMarkerList() != null) {
             for (Marker marker : event.getMarkerList()) {
@@ -25,14 +25,14 @@ final class LogFields {
         return event.getLevel().toString().toLowerCase(Locale.ROOT);
     }
 
-    /** The last package and the class, which is what etcd's callers look like but for the line. */
+    /** Returns the last package segment and the class, like etcd's caller field without the line number. */
     static String caller(String logger) {
         int last = logger.lastIndexOf('.');
         int before = logger.lastIndexOf('.', last - 1);
         return last < 0 ? logger : logger.substring(before + 1, last) + '/' + logger.substring(last + 1);
     }
 
-    /** The event's key-value pairs, then its exception, each behind a comma. */
+    /** Appends the event's key-value pairs and its exception, each preceded by a comma. */
     static void append(StringBuilder line, ILoggingEvent event, boolean withTrace) {
         if (event.getKeyValuePairs() != null) {
             for (KeyValuePair pair : event.getKeyValuePairs()) {
@@ -55,7 +55,7 @@ final class LogFields {
         }
     }
 
-    /** The error and its causes, as far as it does not name them itself. */
+    /** Joins the messages of an error and its causes, skipping those already included. */
     private static String error(IThrowableProxy thrown) {
         StringBuilder error = new StringBuilder();
         for (IThrowableProxy cause = thrown; cause != null; cause = cause.getCause()) {
@@ -67,7 +67,7 @@ final class LogFields {
         return error.toString();
     }
 
-    /** Where an exception came from; below the level of errors its message is enough. */
+    /** Returns the exception's stack trace, but only at error level. At lower levels the message is enough. */
     static Optional<String> stackTrace(ILoggingEvent event) {
         return event.getThrowableProxy() != null && event.getLevel().isGreaterOrEqual(Level.ERROR)
                 ? Optional.of(ThrowableProxyUtil.asString(event.getThrowableProxy()))

@@ -26,14 +26,12 @@ import org.slf4j.Marker;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import org.slf4j.helpers.BasicMarkerFactory;
 
-/**
- * Sets up logging from the node's configuration, in code: reading an XML file would cost more than all the rest of it.
- */
+/** Configures logging in code, because parsing an XML file would take longer than the rest of the setup. */
 public final class Logging {
     /** Marks the error that ends the process. */
     public static final Marker FATAL = new BasicMarkerFactory().getMarker("FATAL");
 
-    /** What these log at info is debugging to an operator. */
+    /** Libraries whose info messages are only useful for debugging. */
     private static final List<String> TALKATIVE = List.of("io.netty", "io.grpc");
 
     private static final Set<String> STREAMS = Set.of("default", "stderr", "stdout");
@@ -46,9 +44,9 @@ public final class Logging {
     }
 
     /**
-     * Starts logging; what was logged before is dropped.
+     * Starts logging. Earlier messages are dropped.
      *
-     * @throws ConfigException for outputs that cannot be had together or opened
+     * @throws ConfigException if the outputs conflict or cannot be opened
      */
     public static void start(ConfigValues values) {
         List<String> outputs = outputs(values);
@@ -71,9 +69,9 @@ public final class Logging {
     }
 
     /**
-     * Finds out whether the outputs can be had together, without opening them.
+     * Validates the outputs without opening them.
      *
-     * @throws ConfigException when they cannot
+     * @throws ConfigException if they conflict
      */
     public static void check(ConfigValues values) {
         rotation(values, outputs(values));
@@ -87,7 +85,7 @@ public final class Logging {
         return outputs;
     }
 
-    /** Whether log lines reach standard error. */
+    /** Returns true if log lines go to standard error. */
     public static boolean toStandardError(ConfigValues values) {
         List<String> outputs = values.list("log-outputs");
         return outputs.isEmpty() || outputs.contains("default") || outputs.contains("stderr");

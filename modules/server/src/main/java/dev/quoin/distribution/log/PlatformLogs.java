@@ -5,9 +5,7 @@ import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/**
- * Puts what Java itself logs into the node's log. Without a finder of its own, Java opens every jar to look for one.
- */
+/** Routes the JDK's own logging to the node's log. Without this finder, Java would search every jar for one. */
 public final class PlatformLogs extends System.LoggerFinder {
     /** For {@link java.util.ServiceLoader}. */
     public PlatformLogs() {}

@@ -10,7 +10,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Lets a log file give way to a fresh one when it is full. */
+/** Rotates a log file when it is full. */
 final class Rotation extends RollingPolicyBase {
     private final FormerFiles former;
 
@@ -18,7 +18,7 @@ final class Rotation extends RollingPolicyBase {
         this.former = former;
     }
 
-    /** An appender that does so, without its file and encoder. */
+    /** Returns a rotating appender. The caller sets its file and encoder. */
     static RollingFileAppender<ILoggingEvent> appender(Context context, Path file, RotationOptions options) {
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         appender.setContext(context);

@@ -7,23 +7,22 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * When a log file gives way to a fresh one, and what becomes of the former ones: the value of
- * {@code --log-rotation-config-json}, and of the same flag for the audit log.
+ * The value of {@code --log-rotation-config-json}, or of the corresponding flag for the audit log.
  *
- * @param maxBytes what a file has at most
- * @param maxAgeDays after so many days a former file is removed; 0 for never
- * @param maxBackups how many former files are kept; 0 for all
- * @param localTime whether the names of former files have the local time
- * @param compress whether former files are compressed
+ * @param maxBytes the file size that triggers rotation
+ * @param maxAgeDays the days after which a rotated file is deleted; 0 for never
+ * @param maxBackups the number of rotated files to keep; 0 for all
+ * @param localTime whether file names use local time
+ * @param compress whether rotated files are compressed
  */
 public record RotationOptions(long maxBytes, int maxAgeDays, int maxBackups, boolean localTime, boolean compress) {
     private static final int DEFAULT_MEGABYTES = 100;
 
     /**
-     * Reads a value.
+     * Parses the JSON value.
      *
-     * @param flag whose value it is, for errors
-     * @throws ConfigException naming what is wrong
+     * @param flag the flag name, for error messages
+     * @throws ConfigException if the value is invalid
      */
     public static RotationOptions parse(String flag, String json) {
         Object read;

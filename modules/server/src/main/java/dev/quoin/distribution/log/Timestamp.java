@@ -6,9 +6,8 @@ import java.time.ZoneOffset;
 import java.util.TimeZone;
 
 /**
- * Times as etcd logs them: local, to the microsecond, {@code Z} where local is UTC. By hand, because a formatter costs
- * a tenth of the start; and with the older of Java's two classes for zones, because the newer one opens every jar to
- * look for more of them.
+ * Formats times like etcd: local time with microseconds, and {@code Z} for UTC. A formatter would add 10% to startup
+ * time. This class uses {@code TimeZone} because {@code ZoneId} searches every jar for zone providers.
  */
 final class Timestamp {
     private static final TimeZone ZONE = TimeZone.getDefault();

@@ -19,10 +19,7 @@ import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
-/**
- * The library's collectors, one for each name; a series of one is made for each set of labels. Safe for use by any
- * thread.
- */
+/** The Prometheus collectors, one per metric name, with one series per label set. Thread-safe. */
 final class Collectors {
     private final PrometheusRegistry registry;
     private final Map<String, Collector> collectors = new HashMap<>();

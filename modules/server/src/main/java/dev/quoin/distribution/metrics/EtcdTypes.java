@@ -2,7 +2,7 @@ package dev.quoin.distribution.metrics;
 
 import java.util.List;
 
-/** Sets the types of counters right whose names do not end in {@code _total}: the library knows them as gauges. */
+/** Corrects the type of counters whose names do not end in {@code _total}, which the library exports as gauges. */
 final class EtcdTypes {
     private static final List<String> COUNTERS = List.of(
             "etcd_server_health_failures",
@@ -12,7 +12,7 @@ final class EtcdTypes {
 
     private EtcdTypes() {}
 
-    /** @param page in the text form of Prometheus */
+    /** Rewrites a page in the Prometheus text format. */
     static String in(String page) {
         String right = page;
         for (String counter : COUNTERS) {

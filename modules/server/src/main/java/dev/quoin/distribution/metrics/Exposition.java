@@ -13,10 +13,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Shows figures in the text form of Prometheus, or in that of OpenMetrics to who accepts it. Safe for use by any
- * thread.
- */
+/** Renders metrics in the Prometheus text format, or as OpenMetrics if the client accepts it. Thread-safe. */
 public final class Exposition {
     private static final String OPEN_METRICS = "application/openmetrics-text";
 
@@ -41,9 +38,9 @@ public final class Exposition {
     }
 
     /**
-     * All figures as of now.
+     * Renders the current value of all metrics.
      *
-     * @param accept the request's header {@code Accept}, null where there is none
+     * @param accept the request's {@code Accept} header, or null
      */
     public Rendered render(@Nullable String accept) {
         prepare();
@@ -60,10 +57,10 @@ public final class Exposition {
     }
 
     /**
-     * Figures in some form.
+     * Rendered metrics.
      *
-     * @param contentType the form
-     * @param bytes never changed by anyone
+     * @param contentType the format
+     * @param bytes the content, which must not be modified
      */
     public record Rendered(String contentType, byte[] bytes) {}
 }

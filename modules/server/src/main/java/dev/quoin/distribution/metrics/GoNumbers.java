@@ -7,7 +7,7 @@ import java.math.BigDecimal;
  * Scripts that were written for etcd match whole lines.
  */
 final class GoNumbers {
-    /** A million and more, and less than a ten-thousandth, have an exponent. */
+    /** Values of at least 1e6 or below 1e-4 are written with an exponent. */
     private static final int MAX_PLACES = 6;
 
     private static final String FIRST_BOUND = "{le=\"";
@@ -15,7 +15,7 @@ final class GoNumbers {
 
     private GoNumbers() {}
 
-    /** @param page in the text form of Prometheus, without times behind its figures */
+    /** Rewrites a page in the Prometheus text format, whose samples must not have timestamps. */
     static String in(String page) {
         StringBuilder text = new StringBuilder(page.length());
         int begin = 0;
@@ -33,7 +33,7 @@ final class GoNumbers {
         return text.toString();
     }
 
-    /** A figure, and before it perhaps the bound of a bucket, which the library puts last among the labels. */
+    /** Rewrites a sample's value and its bucket bound, if any. The library puts the bound last among the labels. */
     private static void sample(String page, int begin, int end, StringBuilder text) {
         int value = page.lastIndexOf(' ', end - 1) + 1;
         int bound = Math.max(page.indexOf(LAST_BOUND, begin, value), page.indexOf(FIRST_BOUND, begin, value));
@@ -46,7 +46,7 @@ final class GoNumbers {
         text.append(page, copied, value).append(number(page.substring(value, end)));
     }
 
-    /** The number that Java writes so, as Go writes it. */
+    /** Converts a number from Java's format to Go's. */
     static String number(String java) {
         if (java.endsWith(".0") && java.length() <= MAX_PLACES + 2 && java.charAt(0) != '-') {
             return java.substring(0, java.length() - 2);

@@ -8,7 +8,7 @@ import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
 import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/** The figures of the virtual machine. */
+/** Registers the JVM metrics. */
 final class JvmFigures {
     private JvmFigures() {}
 

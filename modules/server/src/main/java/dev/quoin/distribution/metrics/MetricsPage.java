@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The page {@code /metrics}. It is put together on a thread of its own, because there are many figures and some of them
- * look at the store.
+ * The {@code /metrics} page. It is rendered on a dedicated thread, because there are many metrics and some read the
+ * store.
  */
 public final class MetricsPage implements PageHandler {
     private final Exposition exposition;
     private final Agent agent;
 
-    /** @param agent puts the page together */
+    /** Creates a page that is rendered on the given agent. */
     public MetricsPage(Exposition exposition, Agent agent) {
         this.exposition = exposition;
         this.agent = agent;

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What Linux tells of this process in files. Figures that it does not tell are {@code NaN}. */
+/** Reads process statistics from Linux's {@code /proc}. Unavailable values are {@code NaN}. */
 final class ProcFiles {
-    /** What the kernel counts a processor's time in, for all programs of a Linux on any machine. */
+    /** The kernel's unit of CPU time (USER_HZ), which is the same on all supported machines. */
     private static final double TICKS_A_SECOND = 100;
 
     private static final int USER_TIME = 11;
@@ -32,7 +32,7 @@ final class ProcFiles {
         return field(Path.of("/proc/stat"), "btime", 1) + stat(START_TIME) / TICKS_A_SECOND;
     }
 
-    /** @param name such as {@code VmRSS} */
+    /** Returns a memory statistic such as {@code VmRSS}. */
     static double memoryBytes(String name) {
         return 1024 * field(SELF.resolve("status"), name + ":", 1);
     }
@@ -45,12 +45,12 @@ final class ProcFiles {
         }
     }
 
-    /** @param name the words that a line of limits begins with */
+    /** Returns the limit whose line starts with {@code name}. */
     static double limit(String name) {
         return field(SELF.resolve("limits"), name, name.split(" ").length);
     }
 
-    /** @param name a column of the table for all of IP, such as {@code InOctets} */
+    /** Returns an IP statistic such as {@code InOctets}. */
     static double network(String name) {
         List<String> lines = lines(SELF.resolve("net/netstat")).stream()
                 .filter(line -> line.startsWith("IpExt:"))
@@ -62,7 +62,7 @@ final class ProcFiles {
         return column < 0 ? Double.NaN : Double.parseDouble(lines.get(1).split(" ")[column]);
     }
 
-    /** The program's name comes first and may have blanks, so the fields are counted from behind it. */
+    /** Fields are counted from the end of the program name, which may contain spaces. */
     private static double stat(int field) {
         List<String> lines = lines(SELF.resolve("stat"));
         if (lines.isEmpty()) {

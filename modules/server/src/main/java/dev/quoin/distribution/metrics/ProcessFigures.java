@@ -3,7 +3,7 @@ package dev.quoin.distribution.metrics;
 import dev.quoin.api.host.Meters;
 import java.util.function.DoubleSupplier;
 
-/** Shows what this process uses, under the names that programs in Go show it by. */
+/** Exports process metrics under the names that Go programs use. */
 public final class ProcessFigures {
     private final Meters meters;
 
@@ -11,7 +11,7 @@ public final class ProcessFigures {
         this.meters = meters;
     }
 
-    /** Shows them, where the system tells. */
+    /** Registers the metrics if {@code /proc} is available. */
     public static void show(Meters meters) {
         if (ProcFiles.areThere()) {
             new ProcessFigures(meters).show();

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /** Meters on Prometheus' client library. Safe for use by any thread. */
 public final class PrometheusMeters implements Meters {
-    /** It has many buckets for each method, and so costs the most. */
+    /** The most expensive histogram: it has many buckets for each method. */
     private static final String EXTENSIVE = "grpc_server_handling_seconds";
 
     static {
@@ -22,14 +22,18 @@ public final class PrometheusMeters implements Meters {
     private final Exposition exposition = new Exposition(registry);
     private final boolean extensive;
 
-    /** @param extensive whether to keep the distribution that etcd keeps with {@code --metrics=extensive} only */
+    /**
+     * Creates the meters.
+     *
+     * @param extensive whether to keep the histogram that etcd keeps only with {@code --metrics=extensive}
+     */
     public PrometheusMeters(boolean extensive) {
         this.extensive = extensive;
     }
 
     /**
-     * The library looks for a file of settings by the thread's class loader. The node's own would open every jar for
-     * it, and there is none.
+     * Initializes the library with the platform class loader. The library searches the context class loader for a
+     * settings file that does not exist, and the node's loader would open every jar.
      */
     private static void loadLibrary() {
         Thread thread = Thread.currentThread();
@@ -42,23 +46,21 @@ public final class PrometheusMeters implements Meters {
         }
     }
 
-    /**
-     * Runs a task before figures are shown for the first time: it makes those that would cost a starting node too much.
-     */
+    /** Runs a task before the first scrape. Use it to register metrics that would slow down startup. */
     public void beforeFirstLook(Runnable task) {
         exposition.beforeFirstLook(task);
     }
 
-    /** Shows all figures. */
+    /** Returns the renderer for all metrics. */
     public Exposition exposition() {
         return exposition;
     }
 
     /**
-     * Shows figures that grow, of which there are others from time to time.
+     * Registers a counter whose set of series changes over time.
      *
-     * @param label its values tell them apart
-     * @param figures is asked whenever somebody looks
+     * @param label the label that distinguishes the series
+     * @param figures called on every scrape
      */
     public void changing(String name, String help, String label, Supplier<Map<String, Double>> figures) {
         CounterWithCallback.builder()

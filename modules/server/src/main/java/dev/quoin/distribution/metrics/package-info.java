@@ -1,4 +1,4 @@
-/** The figures of a node, kept and shown with Prometheus' client library. */
+/** A node's metrics, based on the Prometheus client library. */
 @NullMarked
 package dev.quoin.distribution.metrics;
 

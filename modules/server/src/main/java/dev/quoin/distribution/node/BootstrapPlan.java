@@ -10,20 +10,20 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * How a member comes into its cluster.
+ * Describes how a member enters its cluster.
  *
- * @param identity who it is
- * @param bootstrap how its log begins where it is empty
- * @param known other members, as one who joins is told of them; later, until its own state tells, it learns of those
- *     who dial it
+ * @param identity the member and cluster IDs
+ * @param bootstrap the initial log content, used if the log is empty
+ * @param known the members reported to a joining member. After a restart it learns of peers from their incoming
+ *     connections until its own state lists them
  */
 record BootstrapPlan(MemberIdentity identity, Bootstrap bootstrap, List<KnownMember> known) {
-    /** As one of those with whom the cluster begins. */
+    /** Returns the plan for a founding member. */
     static BootstrapPlan founder(MemberIdentity identity, FoundingMembers founders) {
         return new BootstrapPlan(identity, new Bootstrap(founders.changes()), List.of());
     }
 
-    /** With data of its own, which may be as little as its identity: then it begins as it would have. */
+    /** Returns the plan for a restart. A member that has only its identity bootstraps as on its first start. */
     static BootstrapPlan again(MemberIdentity identity, NodeOptions options, FoundingMembers founders) {
         boolean founder = !options.joining().existing() && founders.include(identity);
         List<MemberChange> initial = founder ? founders.changes() : List.of();

@@ -27,12 +27,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the chosen client transports. Those that can share ports get one listener together, with a port each for
- * clients, for clients that speak HTTP where these have URLs of their own, and for metrics; each of the others brings
- * its own.
+ * Opens the selected client transports. Those that can share ports use one listener, with ports for clients, for
+ * separate HTTP URLs if configured, and for metrics. Every other transport has its own listener.
  */
 final class ClientTransports {
-    /** By this ALPN name a protocol is known to be HTTP, and to serve pages. */
+    /** The ALPN name that identifies a protocol as HTTP, and thus able to serve pages. */
     private static final String HTTP = "http/1.1";
 
     /** The API of ports that serve pages alone. */
@@ -68,7 +67,7 @@ final class ClientTransports {
                 .toList();
         alone = providers.stream()
                 .filter(provider -> !(provider instanceof ConnectionProtocolProvider))
-                // Pages alone are refused when they are opened.
+                // Without HTTP, a pages-only provider stays in the list and fails when it is opened.
                 .filter(provider -> !(provider instanceof PagesProvider) || !speaksHttp())
                 .toList();
     }
@@ -77,7 +76,7 @@ final class ClientTransports {
         return protocols(context).anyMatch(ClientTransports::isHttp);
     }
 
-    /** The pages of transports that have no listener stand behind those of the node. */
+    /** Adds the pages of providers that have no listener. The node's own pages take precedence. */
     private static ClientTransportContext withPages(
             Settings settings,
             List<URI> http,
@@ -103,13 +102,16 @@ final class ClientTransports {
     record Serving(ClientTransport transport, List<Served> served) {}
 
     /**
-     * A URL for clients.
+     * A client URL.
      *
-     * @param traffic what is spoken there, for the log
+     * @param traffic the protocols served there, for the log
      */
     record Served(URI url, String traffic) {}
 
-    /** The transports, not started; what is opened is handed over for closing, also when a later one fails. */
+    /**
+     * Opens the transports without starting them. Each is added to {@code opened}, so that it is closed even if a later
+     * one fails.
+     */
     List<Serving> open(CloseStack opened) {
         List<Serving> transports = new ArrayList<>();
         for (ClientTransportProvider provider : alone) {
@@ -135,7 +137,7 @@ final class ClientTransports {
         return urls.stream().map(url -> new Served(url, traffic)).toList();
     }
 
-    /** In etcd's words. */
+    /** Returns etcd's name for the traffic on a port. */
     private static String traffic(Port port) {
         boolean http = port.protocols().stream().anyMatch(ClientTransports::isHttp);
         boolean others = !port.protocols().stream().allMatch(ClientTransports::isHttp);
@@ -180,7 +182,7 @@ final class ClientTransports {
         }
     }
 
-    /** What is served for scrapers and probes on URLs of their own. */
+    /** Returns the pages that are served on the metrics URLs. */
     private Pages probes() {
         return path -> path.equals("/metrics")
                         || path.equals("/health")
@@ -191,7 +193,7 @@ final class ClientTransports {
                 : null;
     }
 
-    /** Lets HTTP be spoken on the ports of members, for some pages, where both can. */
+    /** Serves the given pages over HTTP on the peer ports, if the transports support it. */
     void shareWith(Object peers, Pages pages) {
         if (peers instanceof SharesPort port) {
             protocols(pagesOnly(pages)).filter(ClientTransports::isHttp).forEach(port::share);

@@ -18,21 +18,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the other members which cluster they are. */
+/** Fetches cluster information from the other members. */
 final class ClusterLookup {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterLookup.class);
 
-    /** For a glance at who may be there already. */
+    /** Timeout for a quick check of members that may already be running. */
     private static final Duration GLANCE = Duration.ofSeconds(1);
 
     /**
-     * How often one who joins asks again whoever was too slow. The first question also waits for this process to load
-     * what it talks with, and a process that ended over it would have to load that again. At five seconds each, the
-     * default, this is as good as two minutes.
+     * Maximum attempts by a joining member while peers are slow. The first request also waits for the network libraries
+     * to load, and a restarted process would have to load them again. With the default timeout of 5 s, this allows
+     * about 2 minutes.
      */
     private static final int MOST_ATTEMPTS = 24;
 
-    /** Where all failed at once after a time when some were only slow: a busy member drops connections too. */
+    /** Delay before a retry if all requests failed after earlier ones timed out. A busy member may drop connections. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final PeerTransport questions;
@@ -43,10 +43,10 @@ final class ClusterLookup {
         this.urls = urls;
     }
 
-    /** The answers to one question, put to all at once. */
+    /** The result of sending one request to all peers concurrently. */
     private record Round(@Nullable KnownCluster cluster, boolean someWereSlow) {}
 
-    /** Returns the first answer that comes at once; null where none does. */
+    /** Returns the first response that arrives within the short timeout, or null. */
     @Nullable
     KnownCluster glance() {
         List<CompletableFuture<KnownCluster>> answers = ask().stream()
@@ -55,7 +55,7 @@ final class ClusterLookup {
         return await(answers, false).cluster;
     }
 
-    /** Returns the first answer; null where nobody is there, or stays too slow. */
+    /** Returns the first response, retrying after timeouts. Returns null if no peer is up or all attempts fail. */
     @Nullable
     KnownCluster patiently() {
         boolean somebodyIsThere = false;
@@ -72,8 +72,8 @@ final class ClusterLookup {
     }
 
     /**
-     * Why a member that serves an API may not join, or null. Who does not answer at once is left out, as another member
-     * may be away.
+     * Returns why a member with this API version cannot join, or null. Peers that do not respond promptly are skipped,
+     * because they may be down.
      */
     @Nullable
     String misfit(String apiVersion) {
@@ -87,7 +87,7 @@ final class ClusterLookup {
                     return misfit;
                 }
             } catch (CompletionException e) {
-                // It is away, or a Quoin that does not know the question and fits.
+                // The peer is down, or is a compatible Quoin version without this RPC.
             }
         }
         return null;

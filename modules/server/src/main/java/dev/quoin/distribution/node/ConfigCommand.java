@@ -18,10 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * {@code quoin config}: reads the configuration as a node would that is started with the same arguments, and says what
- * comes of it.
- */
+/** Implements {@code quoin config}: prints or checks the configuration of a node with the same arguments. */
 public final class ConfigCommand {
     private static final String CHECK = "--check";
     private static final String YAML = "--yaml";
@@ -31,7 +28,7 @@ public final class ConfigCommand {
     private ConfigCommand() {}
 
     /**
-     * Runs with the arguments behind {@code config}: flags of a node, and perhaps {@code --check}, {@code --yaml} or
+     * Runs with the arguments after {@code config}: flags of a node, and optionally {@code --check}, {@code --yaml} or
      * {@code --changed}.
      */
     public static void run(
@@ -50,7 +47,7 @@ public final class ConfigCommand {
             NodeOptions options = NodeOptions.of(settings.node());
             Providers providers = Providers.choose(
                     options.plugins(), TracingKeys.provider(settings.node()), settings.chosenByFlag(), plugins);
-            // What was loaded only now may have keys that nobody looked for before.
+            // Plugins loaded just now may have keys that the first pass did not know.
             Settings complete = StartSettings.read(flags, variables, plugins);
             providers.requireTaken(complete);
             providers.all().forEach(complete::of);
@@ -81,7 +78,7 @@ public final class ConfigCommand {
         }
     }
 
-    /** What follows from other keys where it is not given. */
+    /** Returns the defaults that are computed from other keys. */
     private static Map<String, String> derived(NodeOptions options, MemoryBudget budget) {
         return Map.of(
                 "memory",

@@ -24,11 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A node in the process of another program. It obeys no signals, sets up no logging, reads no variables, and ends
- * nothing but itself.
+ * A node embedded in another program. It handles no signals, does not configure logging, reads no environment variables
+ * and never exits the process.
  */
 public final class EmbeddedNode implements AutoCloseable {
-    /** The program sets up logging. */
+    /** Flags without effect, because the host program configures logging. */
     private static final List<String> IDLE = List.of("log-level", "log-format", "log-outputs", "enable-log-rotation");
 
     private final NodeAssembly assembly;
@@ -38,13 +38,13 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node, which takes part in its cluster when this returns, and serves nobody yet.
+     * Starts a node. On return it participates in its cluster but does not serve clients yet.
      *
-     * @param flags as on a command line
-     * @param loader finds the plugins that the program has on its path
-     * @param given providers besides those
-     * @param defaults by key, the plugins that are taken where the flags name none
-     * @throws ConfigException in one line, when the node cannot be started
+     * @param flags command-line flags
+     * @param loader finds the plugins on the program's path
+     * @param given additional providers
+     * @param defaults the default plugins, by key
+     * @throws ConfigException with a one-line message, if the node cannot start
      */
     public static EmbeddedNode start(
             List<String> flags,
@@ -71,7 +71,7 @@ public final class EmbeddedNode implements AutoCloseable {
         });
     }
 
-    /** Java throws this only where it was told to deny what nobody allowed; otherwise it warns. */
+    /** Java throws IllegalCallerException only if it is configured to deny native access; otherwise it warns. */
     private static void requireNativeAccess(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof IllegalCallerException) {
@@ -108,10 +108,11 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Waits until the node can serve, and listens for clients.
+     * Waits until the node is ready, then listens for clients.
      *
-     * @return where it listens, in the order of {@code --listen-client-urls}
-     * @throws ConfigException in one line, when it finds no cluster in time, has no place in it, or cannot listen
+     * @return the bound addresses, in the order of {@code --listen-client-urls}
+     * @throws ConfigException with a one-line message, if no leader is found in time, the cluster rejects this member,
+     *     or binding fails
      */
     public List<InetSocketAddress> serve(Duration patience) {
         CompletableFuture<Boolean> ready = new CompletableFuture<>();
@@ -146,13 +147,13 @@ public final class EmbeddedNode implements AutoCloseable {
         return assembly.node().api();
     }
 
-    /** Hands leadership over, lets calls under way end for a moment, and ends. */
+    /** Transfers leadership, gives in-flight calls a short grace period, and stops. */
     @Override
     public void close() {
         assembly.close();
     }
 
-    /** Ends at once. Clients lose their connections, and the other members have to notice. */
+    /** Stops immediately. Clients lose their connections, and the other members must detect the failure. */
     public void abort() {
         assembly.abort();
     }

@@ -6,9 +6,8 @@ import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.transport.ApiHandler;
 
 /**
- * The surroundings of a node in the process of another program. It may stand between the node and its threads, files
- * and links, and it is told when the node cannot go on. Its methods are called once for each node, before the node
- * begins.
+ * Hooks for a program that embeds a node. The program can wrap the node's threads, files and connections, and is
+ * notified of fatal errors. The wrapping methods are called once per node, before it starts.
  */
 public interface Embedding {
     /** Returns the host that the core, the engine and authentication get. */
@@ -24,8 +23,8 @@ public interface Embedding {
     ApiHandler api(ApiHandler own);
 
     /**
-     * The node must not go on, for example after a failed sync: nothing that it acknowledges from here on would be
-     * true. It is to be ended by {@link EmbeddedNode#abort}, on another thread than this one.
+     * Called on a fatal error such as a failed sync, after which the node's acknowledgments cannot be trusted. The
+     * program must call {@link EmbeddedNode#abort} on a different thread.
      */
     void failed();
 }

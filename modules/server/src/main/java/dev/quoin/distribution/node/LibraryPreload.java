@@ -11,12 +11,12 @@ import java.util.zip.CRC32C;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads libraries on threads of their own while the main thread still reads the configuration. Two threads that begin
- * to use one library at the same time can wait for each other's classes for ever, so each library is loaded by one of
- * these threads, and the main thread waits for it before it uses the library.
+ * Loads libraries on background threads while the main thread reads the configuration. Two threads that initialize one
+ * library concurrently can deadlock in class initialization. Each library is therefore loaded by one thread, and the
+ * main thread waits for that thread before using the library.
  */
 public enum LibraryPreload {
-    /** The zone that log lines are dated in, protobuf, random numbers and checksums. */
+    /** The time zone for log lines, protobuf, random numbers and checksums. */
     BASICS(() -> {
         Logging.prepare();
         Node.prepare();
@@ -36,19 +36,19 @@ public enum LibraryPreload {
                 .unstarted(load);
     }
 
-    /** Begins with all of them; called once, and first of all. */
+    /** Starts all preloading. Call this once, before anything else. */
     public static void begin() {
         if (!Tuning.of(KnobSettings.ofProcess()).preloadLibraries()) {
             return;
         }
-        // SLF4J would keep what is logged on one thread while another still looks for the provider.
+        // Initialize SLF4J first. It would buffer one thread's messages while another looks for the provider.
         LoggerFactory.getILoggerFactory();
         for (LibraryPreload part : values()) {
             part.thread.start();
         }
     }
 
-    /** Waits for the end; returns at once where nothing was begun. */
+    /** Waits for loading to finish. Returns immediately if it was not started. */
     void await() {
         try {
             thread.join();

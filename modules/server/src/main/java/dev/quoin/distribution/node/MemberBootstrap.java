@@ -15,13 +15,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A member without data: founds a cluster with others, or joins one that exists. Its rules and words are etcd's. */
+/** Bootstraps a member without data by founding or joining a cluster. The rules and messages are etcd's. */
 final class MemberBootstrap implements Supplier<BootstrapPlan> {
     private final NodeOptions options;
     private final FoundingMembers founders;
     private final Supplier<PeerTransport> transport;
 
-    /** @param transport gives a transport that is good for questions only, to be closed here */
+    /**
+     * Prepares the bootstrap.
+     *
+     * @param transport supplies a transport that is used only for peer RPCs; this class closes it
+     */
     MemberBootstrap(NodeOptions options, FoundingMembers founders, Supplier<PeerTransport> transport) {
         this.options = options;
         this.founders = founders;
@@ -87,7 +91,10 @@ final class MemberBootstrap implements Supplier<BootstrapPlan> {
         return new BootstrapPlan(identity, new Bootstrap(List.of()), members);
     }
 
-    /** A member may not go on without what it has voted for and acknowledged. */
+    /**
+     * Returns the error for a lost data directory. A member must not continue without its votes and acknowledged
+     * entries.
+     */
     static ConfigException stranger(long member) {
         return new ConfigException("member " + Long.toHexString(member)
                 + " has already been bootstrapped, with another data directory: remove the member and add it again");

@@ -16,16 +16,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A data directory matched with the configuration: it belongs to this member, and to the chosen backend and engine.
+ * A data directory that is verified to match the configured backend and engine.
  *
- * @param plan how this member comes into its cluster
- * @param log where its log lies
- * @param life the number of the directory
+ * @param plan the member's bootstrap plan
+ * @param log the log directory
+ * @param life the data directory ID
  */
 record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long life) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberHome.class);
 
-    /** @param bootstrap finds out how a member without data comes into its cluster */
+    /**
+     * Opens the data directory.
+     *
+     * @param bootstrap called if the member has no data
+     */
     static MemberHome open(NodeOptions options, FoundingMembers founders, Supplier<BootstrapPlan> bootstrap) {
         DataDirectory directory = DataDirectory.open(options.identity().dataDir());
         try {
@@ -56,7 +60,11 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long li
         return new MemberHome(directory, plan, log, member.life());
     }
 
-    /** @throws ConfigException when the data was written with another backend or engine */
+    /**
+     * Checks the directory against the configuration.
+     *
+     * @throws ConfigException if another backend or engine wrote the data
+     */
     static void requireSame(NodeOptions options, MemberFile member) {
         requireSame(options, "backend", member.backend(), options.plugins().backend());
         requireSame(options, "consensus", member.consensus(), options.plugins().consensus());
@@ -85,7 +93,7 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long li
         }
     }
 
-    /** What is put by for the day when its volumes are full; some of it is given up when that is today. */
+    /** Returns the reserved disk space, releasing part of it if a volume is already full. */
     Reserve reserve() {
         Path member = directory.member();
         Reserve reserve = log.startsWith(member) ? new Reserve(member) : new Reserve(member, log);

@@ -62,16 +62,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Composes a node from the chosen providers. Closing ends all of it. */
+/** Assembles a node from the selected providers. Closing it stops all components. */
 final class NodeAssembly implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAssembly.class);
 
-    /**
-     * How long calls under way may go on once the node is told to stop; a stop is to be over in a second and a half.
-     */
+    /** Grace period for in-flight calls at shutdown, which should complete within 1.5 s. */
     private static final Duration STOP_GRACE = Duration.ofMillis(300);
 
-    /** A healthy cluster takes a few milliseconds. */
+    /** Timeout for the leadership transfer. A healthy cluster needs a few milliseconds. */
     private static final long HAND_OVER_MILLIS = 500;
 
     private static final int METRICS_INBOX = 16;
@@ -82,7 +80,7 @@ final class NodeAssembly implements AutoCloseable {
     private final Embedding around;
     private final FileDisk disk;
     private final ThreadHost host;
-    /** The same as the parts see it. */
+    /** The host that components see, possibly wrapped by the embedding program. */
     private final Host seen;
 
     private final ObservingOptions observing;
@@ -135,19 +133,19 @@ final class NodeAssembly implements AutoCloseable {
         }
     }
 
-    /** Puts a node together and lets it take part in its cluster; it does not serve clients yet. */
+    /** Assembles and starts a node. It participates in its cluster but does not serve clients yet. */
     static NodeAssembly start(NodeOptions options, Settings settings, Providers providers) {
         return start(options, settings, providers, new OwnProcess());
     }
 
-    /** The same in somebody else's process. */
+    /** Assembles and starts a node in the given embedding. */
     static NodeAssembly start(NodeOptions options, Settings settings, Providers providers, Embedding around) {
         NodeAssembly assembly = new NodeAssembly(options, settings, providers, around);
         try {
             assembly.requireSound();
             assembly.node.start();
             if (around instanceof OwnProcess) {
-                // Not sooner, because the engines read theirs as they start.
+                // Check only now, because engines read their knobs as they start.
                 KnobSettings.ofProcess().requireAllAsked();
             }
         } catch (RuntimeException e) {
@@ -157,7 +155,11 @@ final class NodeAssembly implements AutoCloseable {
         return assembly;
     }
 
-    /** @throws ClusterException when this member's data is not that of the others */
+    /**
+     * Runs the initial corruption check.
+     *
+     * @throws ClusterException if this member's data differs from that of its peers
+     */
     private void requireSound() {
         CompletableFuture<@Nullable String> checked = new CompletableFuture<>();
         node.check(checked::complete);
@@ -189,7 +191,11 @@ final class NodeAssembly implements AutoCloseable {
         return Authenticators.open(providers.auth(), settings::of, context);
     }
 
-    /** @throws ConfigException for a URL with TLS for which there is no certificate */
+    /**
+     * Checks the TLS configuration.
+     *
+     * @throws ConfigException if a TLS URL has no certificate
+     */
     static void requireTls(ListenUrls urls, Authenticator authenticator) {
         requireTls(urls.listenPeer(), authenticator, Authenticator.Listener.PEER, "peer");
         requireTls(urls.listenClient(), authenticator, Authenticator.Listener.CLIENT, "client");
@@ -315,7 +321,7 @@ final class NodeAssembly implements AutoCloseable {
         node.whenStranger(task);
     }
 
-    /** Listens for clients; returns where. */
+    /** Listens for clients and returns the bound addresses. */
     List<InetSocketAddress> serve() {
         List<InetSocketAddress> all = new ArrayList<>();
         for (ClientTransports.Serving serving : transports) {
@@ -342,7 +348,7 @@ final class NodeAssembly implements AutoCloseable {
                                 : "serving client traffic insecurely; this is strongly discouraged!");
     }
 
-    /** Hands leadership over, so that the others need not wait for an election; gives up on it after a while. */
+    /** Transfers leadership, with a timeout, so that the other members need not wait for an election. */
     private void handOver() {
         CompletableFuture<Void> over = new CompletableFuture<>();
         node.handOver(() -> over.complete(null));
@@ -357,7 +363,7 @@ final class NodeAssembly implements AutoCloseable {
         opened.close();
     }
 
-    /** Ends without a word to clients and members, as far as a process that goes on can. */
+    /** Stops without notifying clients or peers, as much like a crash as a running process allows. */
     void abort() {
         transports.forEach(serving -> serving.transport().close());
         opened.close();

@@ -17,15 +17,12 @@ import dev.quoin.distribution.config.ObservingOptions;
 import java.net.URI;
 import java.time.Duration;
 
-/**
- * Turns what an operator configures into what the core and the transports are given; where etcd derives one from
- * another, as etcd does.
- */
+/** Converts the operator's settings into options for the core and the transports. Derived values follow etcd. */
 final class NodeConfigs {
     /** The etcd version whose API is served. */
     static final String API_VERSION = "3.7.1";
 
-    /** What a message may have beyond the request in it. */
+    /** The bytes that a message may have in addition to its request. */
     private static final int MESSAGE_OVERHEAD = 512 * 1024;
 
     private static final Duration BASE_TIMEOUT = Duration.ofSeconds(5);
@@ -73,7 +70,7 @@ final class NodeConfigs {
 
     /** One and a half election timeouts, in whole ticks: a lease must outlive an election. */
     private static Duration minLeaseTtl(NodeOptions options) {
-        // Durations divide and multiply by decimal arithmetic, which costs a start 10 ms to load.
+        // Duration's multiplication and division use BigDecimal, which adds 10 ms to startup.
         long electionTicks = options.timing().election().toNanos()
                 / options.timing().heartbeat().toNanos();
         return Duration.ofNanos(Math.multiplyExact(options.timing().heartbeat().toNanos(), 3 * electionTicks / 2));

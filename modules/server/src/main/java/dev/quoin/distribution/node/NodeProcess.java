@@ -26,11 +26,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One node from start to end of the process. */
+/** Runs a standalone node from startup to process exit. */
 public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
 
-    /** Set by the launcher where the JVM writes a file at its exit, as it does when it records for an AOT cache. */
+    /** Set by the launcher if the JVM writes a file at its exit, as it does when it records for an AOT cache. */
     private static final boolean ORDERLY_EXIT = Boolean.getBoolean("quoin.orderly-exit");
 
     private static final long REMOVED_GRACE_SECONDS = 1;
@@ -38,9 +38,9 @@ public final class NodeProcess {
     private NodeProcess() {}
 
     /**
-     * Runs a node until the process is told to stop; then ends the process.
+     * Runs a node until the process receives a stop signal, then exits.
      *
-     * @throws ConfigException when the node cannot be started as configured, or its parts refuse to
+     * @throws ConfigException when the node cannot be started as configured
      */
     public static void run(Settings settings, PluginCatalog plugins) {
         try {
@@ -83,7 +83,7 @@ public final class NodeProcess {
         signal.obey(ORDERLY_EXIT || plugins.hasDropped());
     }
 
-    /** Only a member without data needs to know with whom its cluster begins. */
+    /** Runs discovery, which only a member without data needs. */
     private static NodeOptions discovered(NodeOptions options, PluginCatalog plugins) {
         ClusterSource source = options.joining().source();
         Path log = options.identity().walDir() == null
@@ -128,7 +128,7 @@ public final class NodeProcess {
                     .addKeyValue("error", "the member has been permanently removed from the cluster")
                     .log("server error");
             LOG.warn("data-dir used by this member must be removed");
-            // Whoever asked this member for its own removal is to get the answer first.
+            // If a client asked this member to remove itself, let the response go out first.
             CompletableFuture<Void> answered =
                     new CompletableFuture<Void>().completeOnTimeout(null, REMOVED_GRACE_SECONDS, TimeUnit.SECONDS);
             CompletableFuture.anyOf(signal.received(), answered).join();

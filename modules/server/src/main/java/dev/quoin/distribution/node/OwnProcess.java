@@ -6,7 +6,7 @@ import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.distribution.host.ThreadHost;
 
-/** A node that has its process for itself, which ends with it. */
+/** The embedding of a standalone node, whose failure ends the process. */
 final class OwnProcess implements Embedding {
     @Override
     public Host host(Host own) {
@@ -28,7 +28,7 @@ final class OwnProcess implements Embedding {
         return own;
     }
 
-    /** At once and without shutdown hooks: they could write what must not be written any more. */
+    /** Halts without running shutdown hooks, because further writes would be unsafe. */
     @Override
     public void failed() {
         Runtime.getRuntime().halt(ThreadHost.FATAL_EXIT_CODE);

@@ -36,11 +36,11 @@ record Providers(
     private static final String NO_AUTH = "none";
 
     /**
-     * The providers of these names.
+     * Selects providers by name.
      *
-     * @param tracing that of traces; null for none
-     * @param byFlag names of the providers whose bare flags were given, which chooses pages, and authentication where
-     *     none is named
+     * @param tracing the tracing provider, or null for none
+     * @param byFlag the providers whose bare flags are set. This selects page providers, and authentication providers
+     *     if none is named
      */
     static Providers choose(
             NodeOptions.Chosen names, @Nullable String tracing, Set<String> byFlag, PluginCatalog plugins) {
@@ -59,7 +59,7 @@ record Providers(
                 plugins);
     }
 
-    /** Pages are chosen by a bare flag too: they stand beside the transports, and take no port. */
+    /** A bare flag also selects a page provider, which is listed with the transports but needs no port. */
     private static List<String> transports(List<String> named, Set<String> byFlag, PluginCatalog plugins) {
         List<String> all = new ArrayList<>(named);
         if (!byFlag.isEmpty()) {
@@ -72,7 +72,7 @@ record Providers(
         return all;
     }
 
-    /** Plugins of other kinds have bare flags too. */
+    /** Keeps only authentication providers, because other kinds of plugin also have bare flags. */
     private static Set<String> known(Set<String> names, PluginCatalog plugins) {
         return plugins.found().stream()
                 .filter(found -> found.kind() == Kind.AUTH)
@@ -89,9 +89,9 @@ record Providers(
     }
 
     /**
-     * Refuses flags that would have no effect with these providers.
+     * Rejects flags that would have no effect with these providers.
      *
-     * @throws dev.quoin.api.config.ConfigException naming the first
+     * @throws dev.quoin.api.config.ConfigException naming the first such flag
      */
     void requireTaken(Settings settings) {
         settings.requireOwners(all());

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** Figures that are known where a node is put together only. */
+/** Registers the metrics that are known only where the node is assembled. */
 final class ServerMetrics {
     private ServerMetrics() {}
 
@@ -32,7 +32,7 @@ final class ServerMetrics {
         return values;
     }
 
-    /** As etcd does, for every gate that it has. */
+    /** Exports the state of every feature gate, as etcd does. */
     static void features(PrometheusMeters meters, ConfigValues values) {
         FeatureGates gates = FeatureGates.parse(values.text("feature-gates"));
         FeatureGates.all()

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells systemd when the node serves and when it begins to end. A service of {@code Type=notify}, as etcd's, is ended
- * again when it does not. Java has no datagram sockets with file names, so this calls the C library; where nobody asks
- * for it, nothing is loaded.
+ * Notifies systemd when the node is ready and when it is stopping. systemd kills a {@code Type=notify} service, such as
+ * etcd's, that never reports readiness. Java has no Unix datagram sockets, so this class calls the C library. Nothing
+ * is loaded unless {@code NOTIFY_SOCKET} is set.
  */
 final class ServiceManager {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceManager.class);
@@ -79,7 +79,7 @@ final class ServiceManager {
         }
     }
 
-    /** A name that begins with {@code @} is in no file system: the kernel knows it by a zero in that place. */
+    /** A leading {@code @} denotes an abstract socket, which the kernel identifies by a leading zero byte. */
     private static MemorySegment address(Arena arena, String name) {
         byte[] bytes = name.getBytes(UTF_8);
         if (bytes[0] == '@') {

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Refuses what a start would refuse, in its order and words: files that are named are read, and the data directory is
- * looked at. Nothing is written there, and nobody is asked or listened for.
+ * Runs the startup checks in the same order and with the same messages as a real start. It reads the configured files
+ * and the data directory, but does not write to them or use the network.
  */
 final class StartCheck {
     private final NodeOptions options;
@@ -40,7 +40,11 @@ final class StartCheck {
         this.providers = providers;
     }
 
-    /** @throws ConfigException with the line that a start would end with */
+    /**
+     * Runs the checks.
+     *
+     * @throws ConfigException with the message that startup would fail with
+     */
     void run() {
         ConfigValues values = settings.node();
         Logging.check(values);
@@ -54,7 +58,7 @@ final class StartCheck {
         options.auth().check(host);
     }
 
-    /** Certificates that a provider makes by itself go to a folder that ends with this. */
+    /** Checks the certificates. Any that a provider generates go to a temporary directory. */
     private void certificates(ThreadHost host) {
         Path folder = null;
         try {

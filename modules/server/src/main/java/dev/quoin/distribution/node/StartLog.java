@@ -7,7 +7,7 @@ import dev.quoin.distribution.config.WithoutEffect;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The first lines of the log: what was configured, and what is odd about it. */
+/** Logs the configuration at startup, with warnings about questionable settings. */
 final class StartLog {
     private static final Logger LOG = LoggerFactory.getLogger(StartLog.class);
 
@@ -36,7 +36,7 @@ final class StartLog {
         start(options);
     }
 
-    /** Names every setting that an operator gave in vain. */
+    /** Warns about each given setting that has no effect. */
     private static void withoutEffect(Settings settings) {
         ConfigValues values = settings.node();
         for (String name : WithoutEffect.names()) {

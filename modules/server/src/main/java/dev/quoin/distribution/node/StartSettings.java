@@ -28,7 +28,7 @@ public final class StartSettings {
                 return settings;
             }
         } catch (UsageException | ConfigException e) {
-            // Another plugin may know what these do not.
+            // A plugin that is not loaded yet may declare the unknown key.
         }
         plugins.complete();
         return Settings.read(arguments, variables, NodeKeys.spec(plugins.defaults()), owners(plugins));

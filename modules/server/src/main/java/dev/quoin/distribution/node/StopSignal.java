@@ -9,15 +9,15 @@ import sun.misc.Signal;
 import sun.misc.SignalHandler;
 
 /**
- * Waits for SIGTERM or SIGINT, and ends the process as etcd ends: by the same signal once more, with its default
- * effect, so that who started it sees that the signal was obeyed. A second signal while stopping ends it at once.
+ * Waits for SIGTERM or SIGINT. Like etcd, it then exits by raising the same signal with its default action, so that the
+ * parent process sees the signal as the cause. A second signal during shutdown halts the process immediately.
  */
 final class StopSignal {
     private static final int SIGNAL_EXIT = 128;
 
     private final CompletableFuture<Signal> received = new CompletableFuture<>();
 
-    /** Takes over both signals. */
+    /** Installs handlers for both signals. */
     void install() {
         Signal.handle(new Signal("TERM"), this::receive);
         Signal.handle(new Signal("INT"), this::receive);
@@ -29,20 +29,20 @@ final class StopSignal {
         }
     }
 
-    /** Done when one of them has come. */
+    /** Returns a future that completes when a signal arrives. */
     CompletableFuture<Signal> received() {
         return received;
     }
 
-    /** Waits for the first of them, and gives its name as etcd logs it. */
+    /** Waits for a signal and returns its name as etcd logs it. */
     String await() {
         return received.join().getName().equals("INT") ? "interrupt" : "terminated";
     }
 
     /**
-     * Ends the process; does not return.
+     * Exits the process and does not return.
      *
-     * @param runHooks whether something may wait for the JVM's orderly end, which the signal's default effect skips
+     * @param runHooks whether to run the JVM's orderly shutdown, which the signal's default action skips
      */
     void obey(boolean runHooks) {
         Signal signal = received.join();
@@ -57,7 +57,7 @@ final class StopSignal {
         System.exit(SIGNAL_EXIT + signal.getNumber());
     }
 
-    /** By the C library, because Java raises only signals that it handles. */
+    /** Calls the C library, because Java raises only signals that it handles. */
     private static void raise(int number) {
         Linker linker = Linker.nativeLinker();
         MethodHandle raise = linker.downcallHandle(

@@ -1,4 +1,4 @@
-/** A node as a process: composition, signals, exit codes; and as a guest in the process of another program. */
+/** Assembles and runs a node, either as a process with signals and exit codes or embedded in another program. */
 @NullMarked
 package dev.quoin.distribution.node;
 

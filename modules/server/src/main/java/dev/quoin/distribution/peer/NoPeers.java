@@ -10,9 +10,9 @@ import java.net.URI;
 import java.nio.channels.ReadableByteChannel;
 import java.util.List;
 
-/** Drops every message, as a transport may, and says so. */
+/** A peer transport that drops every message and reports the failure. */
 public final class NoPeers implements PeerTransport {
-    /** Of a member that is alone. */
+    /** Creates the transport. */
     public NoPeers() {}
 
     @Override

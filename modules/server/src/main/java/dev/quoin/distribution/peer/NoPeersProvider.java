@@ -6,7 +6,7 @@ import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.peer.PeerTransportContext;
 import dev.quoin.api.peer.PeerTransportProvider;
 
-/** The choice for a cluster of one: nothing is listened on, nobody is dialled. */
+/** The peer transport for a single-member cluster. It neither listens nor connects. */
 public final class NoPeersProvider implements PeerTransportProvider {
     /** For the service loader. */
     public NoPeersProvider() {}

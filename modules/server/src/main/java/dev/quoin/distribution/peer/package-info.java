@@ -1,4 +1,4 @@
-/** The peer transport of a member that is alone. */
+/** The peer transport for a single-member cluster. */
 @NullMarked
 package dev.quoin.distribution.peer;
 

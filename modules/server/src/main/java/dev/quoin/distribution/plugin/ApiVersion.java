@@ -7,17 +7,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The version of the contracts that a plugin was built for, as its module descriptor says. A plugin runs on every later
- * version than that.
+ * The API version that a plugin was built for, from its module descriptor. A plugin also runs on every later version.
  */
 record ApiVersion(int major, int minor) {
-    /** The contracts before it promised nothing. */
+    /** The first stable API version. */
     private static final ApiVersion FIRST = new ApiVersion(0, 1);
 
     /**
-     * Refuses a plugin that was built for contracts that do not fit ours.
+     * Rejects a plugin that was built for an incompatible API version.
      *
-     * @throws ConfigException naming both versions and what helps
+     * @throws ConfigException naming both versions and the remedy
      */
     static void check(Path plugin, ModuleDescriptor descriptor) {
         Optional<ApiVersion> ours =

@@ -7,19 +7,19 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 
 /**
- * A provider that was found.
+ * A discovered provider.
  *
- * @param kind what it provides
- * @param provider itself
+ * @param kind its extension point
+ * @param provider the instance
  * @param name its name, read once
- * @param module the module it is in, or {@code -} where it has none
- * @param version of the module or the jar, or {@code -} where it says none
- * @param where the jar
+ * @param module its module name, or {@code -} if it has none
+ * @param version the module or jar version, or {@code -} if unknown
+ * @param where its jar
  */
 public record FoundProvider(Kind kind, Provider provider, String name, String module, String version, Path where) {
     private static final String UNKNOWN = "-";
 
-    /** Reads the name, and refuses a provider that cannot be asked for it. */
+    /** Reads and validates the provider's name. Rejects a provider that throws. */
     static FoundProvider of(Kind kind, Provider provider, String module, String version, Path where) {
         String name;
         try {
@@ -41,14 +41,14 @@ public record FoundProvider(Kind kind, Provider provider, String name, String mo
                 where);
     }
 
-    /** Whether a line of a stack trace is of its code. */
+    /** Returns true if the stack frame belongs to this plugin. */
     boolean ran(StackTraceElement frame) {
         return inModule()
                 ? module.equals(frame.getModuleName())
                 : String.valueOf(provider.getClass().getClassLoader().getName()).equals(frame.getClassLoaderName());
     }
 
-    /** Says whether a message of Java's names one of its classes. */
+    /** Returns true if a JVM error message names one of this plugin's classes. */
     boolean isNamedIn(String message) {
         for (String word : message.split("[^\\w.$]+")) {
             if (word.indexOf('.') > 0 && has(word)) {
@@ -62,7 +62,7 @@ public record FoundProvider(Kind kind, Provider provider, String name, String mo
         ClassLoader loader = provider.getClass().getClassLoader();
         try {
             Class<?> type = Class.forName(name, false, loader);
-            // Plugins that are on the module path share a loader with all else that is there.
+            // Plugins on the module path share their class loader with all other modules there.
             return loader == ClassLoader.getSystemClassLoader()
                     ? type.getModule() == provider.getClass().getModule()
                     : type.getClassLoader() == loader;
@@ -71,10 +71,7 @@ public record FoundProvider(Kind kind, Provider provider, String name, String mo
         }
     }
 
-    /**
-     * Refuses a provider that lacks a method of its contract, because it was compiled for another version of that,
-     * before somebody calls the method.
-     */
+    /** Fails early if the provider lacks an interface method because it was compiled for another API version. */
     void requireWhole() {
         try {
             for (Class<? extends Provider> service : kind.services()) {
@@ -97,12 +94,12 @@ public record FoundProvider(Kind kind, Provider provider, String name, String mo
                 return;
             }
         } catch (NoSuchMethodException e) {
-            // Said below.
+            // Reported below.
         }
         throw new AbstractMethodError("it lacks the method " + wanted.getName() + " of " + service.getName());
     }
 
-    /** Whether it is in a named module. */
+    /** Returns true if the provider is in a named module. */
     boolean inModule() {
         return !module.equals(UNKNOWN);
     }

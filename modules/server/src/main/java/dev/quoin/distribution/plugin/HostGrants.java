@@ -3,8 +3,8 @@ package dev.quoin.distribution.plugin;
 import java.util.List;
 
 /**
- * Packages of the JDK that engines written for speed reach into. Flags that name a module of a plugin's layer do
- * nothing, so that the launcher opens them to the host, and the host passes them on.
+ * Opens the JDK-internal packages that storage engines need. JVM flags have no effect on modules in a plugin's layer,
+ * so the launcher opens the packages to the host, which opens them to plugins.
  */
 final class HostGrants {
     private static final List<String> PACKAGES = List.of("java.nio", "sun.nio.ch");

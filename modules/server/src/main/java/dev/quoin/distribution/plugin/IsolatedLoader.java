@@ -8,10 +8,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Loads a plugin without module descriptor: its jars behind a class loader that shows them the api and the JDK, and
- * nothing else of ours.
- */
+/** Loads a plugin without a module descriptor. Its jars see only the API and the JDK. */
 final class IsolatedLoader extends URLClassLoader {
     private static final String API_PACKAGES = PluginLayer.API + ".";
 

@@ -13,19 +13,19 @@ import java.util.List;
 
 /** The extension points, in the order in which they are listed. */
 public enum Kind {
-    /** Stores. */
+    /** Storage backends. */
     BACKEND("backend", StorageBackendProvider.class),
     /** The replicated log. */
     CONSENSUS("consensus", ConsensusProvider.class),
     /** A log that is kept outside the cluster. */
     LOG("log", SharedLogProvider.class),
-    /** Serves clients, or pages on the ports of others. */
+    /** Client transports, and pages served on other transports' ports. */
     TRANSPORT("transport", ClientTransportProvider.class, PagesProvider.class),
-    /** Links members. */
+    /** Transports between members. */
     PEER_TRANSPORT("peer-transport", PeerTransportProvider.class),
-    /** Tells who asks. */
+    /** Authentication providers. */
     AUTH("auth", AuthProvider.class),
-    /** Takes traces. */
+    /** Trace exporters. */
     TRACING("tracing", TracingProvider.class);
 
     private final String flag;
@@ -47,7 +47,7 @@ public enum Kind {
         return flag;
     }
 
-    /** The contracts of its providers, any of which a plugin may name. */
+    /** Returns the service interfaces of this kind. A plugin may declare any of them. */
     public List<Class<? extends Provider>> services() {
         return service == narrower ? List.of(service) : List.of(service, narrower);
     }

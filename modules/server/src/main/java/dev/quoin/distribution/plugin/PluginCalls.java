@@ -5,8 +5,8 @@ import dev.quoin.api.host.Host;
 import java.util.function.Supplier;
 
 /**
- * Calls plugins with their own class loader as that of the thread. There drivers, clients and whatever else finds its
- * parts by name look for them; the launcher's loader knows nothing of a plugin's libraries.
+ * Calls plugins with their own class loader as the thread's context class loader. Drivers and client libraries load
+ * classes by name through it, and the launcher's loader cannot see a plugin's libraries.
  */
 public final class PluginCalls {
     private PluginCalls() {}

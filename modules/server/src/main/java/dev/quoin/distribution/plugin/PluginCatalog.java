@@ -16,16 +16,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All providers found. Plugins that came with the distribution and were chosen are in the boot layer already; what was
- * dropped into {@code plugins/} is always loaded, so that its name and flags are known; what came with the distribution
- * and was not chosen is loaded on request only, because that costs time.
+ * All discovered providers. Selected bundled plugins are already in the boot layer. Third-party plugins in {@code
+ * plugins/} are always loaded, so that their names and flags are known. Other bundled plugins are loaded on demand, to
+ * save startup time.
  */
 public final class PluginCatalog {
-    /** Stands where messages name a plugin's jar. */
+    /** Replaces the jar path in messages about an embedding program's plugins. */
     private static final Path PROGRAM = Path.of("on the class path");
 
     private final Path home;
-    /** Where plugins were dropped. */
+    /** The plugin directories. */
     private final PluginFolders folders;
 
     private final Map<String, String> defaults;
@@ -44,7 +44,7 @@ public final class PluginCatalog {
     }
 
     /**
-     * Finds what is in the boot layer and what was dropped in.
+     * Finds the providers in the boot layer and the third-party plugins.
      *
      * @param home the distribution's folder
      * @param boot names of the plugin folders that the launcher put on the module path
@@ -66,11 +66,11 @@ public final class PluginCatalog {
     }
 
     /**
-     * Finds what a program brings that runs a node inside itself: there is no distribution, and no folder of plugins.
+     * Finds the providers of a program that embeds a node, which has no distribution or plugin directory.
      *
-     * @param given providers of the program's own; they come before those of their names on the path
-     * @param defaults by key, the plugins that a node takes where nothing is chosen
-     * @throws ConfigException for a plugin that cannot be loaded, and for two with one name
+     * @param given the program's own providers, which override those with the same name on the path
+     * @param defaults the default plugins, by key
+     * @throws ConfigException if a plugin cannot be loaded or two have the same name
      */
     public static PluginCatalog ofProgram(
             ClassLoader loader, List<? extends Provider> given, Map<String, String> defaults) {
@@ -95,15 +95,13 @@ public final class PluginCatalog {
         }
     }
 
-    /** Whether a node takes it where nothing is chosen. */
+    /** Returns true if the plugin is selected by default. */
     public boolean isDefault(FoundProvider plugin) {
         String names = defaults.getOrDefault(plugin.kind().flag(), "none");
         return Arrays.asList(names.split(",")).contains(plugin.name());
     }
 
-    /**
-     * The fault of the plugin whose code threw something that no contract allows, or null where no plugin's code did.
-     */
+    /** Returns an error that names the plugin that threw an unexpected exception, or null if no plugin did. */
     public @Nullable ConfigException fault(Throwable thrown) {
         String misfit = misfit(thrown);
         if (misfit != null) {
@@ -125,8 +123,8 @@ public final class PluginCatalog {
     }
 
     /**
-     * What to say of an error that comes of a plugin which was built for another api; null for any other. Where a class
-     * lacks a method, Java throws in the code that calls it, and only the message names the class.
+     * Returns a message if a plugin built for another API version caused the error, otherwise null. For a missing
+     * method, Java throws in the caller, and only the error message names the plugin's class.
      */
     public @Nullable String misfit(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
@@ -142,7 +140,7 @@ public final class PluginCatalog {
         return null;
     }
 
-    /** Loads a plugin that lies elsewhere, to see what it provides. */
+    /** Loads a plugin from outside the plugin directories and returns its providers. */
     public static List<FoundProvider> inspect(Path plugin) {
         if (!Files.exists(plugin)) {
             throw new ConfigException("plugin " + plugin + " does not exist");
@@ -150,22 +148,22 @@ public final class PluginCatalog {
         return PluginFolder.at(plugin).load();
     }
 
-    /** Whether a folder in {@code plugins/} came with the distribution. */
+    /** Returns true if the named directory in {@code plugins/} is a bundled plugin. */
     public boolean isShipped(String folder) {
         return shipped.contains(folder);
     }
 
-    /** The folder of the distribution. */
+    /** Returns the distribution's directory. */
     public Path home() {
         return home;
     }
 
-    /** By key, the plugins that a node takes where nothing is chosen. */
+    /** Returns the default plugins, by key. */
     public Map<String, String> defaults() {
         return defaults;
     }
 
-    /** Loads the plugins that came with the distribution and were not chosen, too. */
+    /** Loads the remaining bundled plugins. */
     public void complete() {
         if (!complete) {
             complete = true;
@@ -173,7 +171,7 @@ public final class PluginCatalog {
         }
     }
 
-    /** Whether anything is loaded that did not come with the distribution. */
+    /** Returns true if any third-party plugin is loaded. */
     public boolean hasDropped() {
         return folders.plugins().stream().anyMatch(path -> !isOurs(path));
     }
@@ -213,12 +211,12 @@ public final class PluginCatalog {
         }
     }
 
-    /** What was found, by kind and name. */
+    /** Returns the providers, sorted by kind and name. */
     public List<FoundProvider> found() {
         return found.stream().sorted(PluginCatalog::compare).toList();
     }
 
-    /** By hand, as all comparators of a start: for ready-made ones Java writes classes each time. */
+    /** Avoids the Comparator factories, which generate classes and slow down startup. */
     private static int compare(FoundProvider one, FoundProvider other) {
         int byKind = one.kind().compareTo(other.kind());
         return byKind != 0 ? byKind : one.name().compareTo(other.name());
@@ -246,7 +244,7 @@ public final class PluginCatalog {
         return known.map(f -> type.cast(f.provider())).orElseThrow(() -> unknown(kind, name));
     }
 
-    /** Most plugins that came with the distribution lie in a folder of their name; to load all of them takes long. */
+    /** Loads only the bundled plugin directory with this name, which usually suffices. Loading all plugins is slow. */
     private boolean loadAlone(String name) {
         Path folder = home.resolve("plugins").resolve(name);
         if (complete || !shipped.contains(name) || loaded.contains(name) || !Files.isDirectory(folder)) {
@@ -273,7 +271,7 @@ public final class PluginCatalog {
                 + (names.isEmpty() ? "none" : names));
     }
 
-    /** Names of the folders that a text of comma-separated names gives. */
+    /** Splits a comma-separated list of directory names. */
     public static Set<String> names(String text) {
         return Arrays.stream(text.split(",")).filter(n -> !n.isEmpty()).collect(Collectors.toSet());
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 final class PluginDetails {
     private PluginDetails() {}
 
-    /** Tells about each, with paths relative to the distribution where they are in it. */
+    /** Describes each plugin. Paths inside the distribution are relative. */
     static String of(List<FoundProvider> plugins, PluginCatalog catalog, Path home) {
         return plugins.stream().map(plugin -> of(plugin, catalog, home)).collect(Collectors.joining("\n"));
     }

@@ -4,14 +4,14 @@ import dev.quoin.api.config.ConfigException;
 import java.nio.file.Path;
 import java.util.ServiceConfigurationError;
 
-/** What is wrong with a plugin, and what helps, in one line. */
+/** Builds a one-line error that describes a plugin failure and its remedy. */
 final class PluginFault {
     private static final String OTHER_API =
             "it does not fit this version of Quoin: take a version of the plugin that was built for it";
 
     private PluginFault() {}
 
-    /** For what was thrown when the plugin's classes were loaded, or when one of them was used. */
+    /** Returns the error for a failure while loading or calling a plugin's classes. */
     static ConfigException of(Path plugin, Throwable thrown) {
         return new ConfigException("plugin " + plugin + " cannot be used: " + why(thrown));
     }

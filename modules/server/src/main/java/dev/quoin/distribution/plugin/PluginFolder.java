@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** A jar, or a folder of jars, that was put into {@code plugins/}. */
+/** A jar or a directory of jars in {@code plugins/}. */
 record PluginFolder(Path path, List<Path> jars) {
     static PluginFolder at(Path path) {
         if (!Files.isDirectory(path)) {
@@ -33,8 +33,7 @@ record PluginFolder(Path path, List<Path> jars) {
     }
 
     /**
-     * Loads what is in it: as modules if one of them says that it provides something of ours, else behind a class
-     * loader.
+     * Loads the plugin as modules if a descriptor declares a Quoin provider, otherwise with an isolated class loader.
      */
     List<FoundProvider> load() {
         requireWhole();
@@ -49,7 +48,7 @@ record PluginFolder(Path path, List<Path> jars) {
         return found;
     }
 
-    /** A copy that is not finished would else pass for a plugin that provides nothing. */
+    /** Detects an incomplete copy, which would otherwise look like a plugin without providers. */
     private void requireWhole() {
         if (jars.isEmpty()) {
             throw new ConfigException("plugin " + path + " holds no jar: put the plugin's jars there, or remove it");
@@ -64,7 +63,7 @@ record PluginFolder(Path path, List<Path> jars) {
         }
     }
 
-    /** The modules in it by name; the api is left out where it was packed in, because only ours fits ours. */
+    /** Returns the plugin's modules by name. A bundled copy of the API is skipped, because the host's must be used. */
     Map<String, ModuleReference> modules() {
         Map<String, ModuleReference> modules = new LinkedHashMap<>();
         for (Path jar : jars) {
@@ -89,7 +88,7 @@ record PluginFolder(Path path, List<Path> jars) {
         }
     }
 
-    /** What a jar says of itself; nothing where it cannot even be given a name. */
+    /** Returns a jar's modules, or an empty list if no module name can be derived. */
     private static List<ModuleReference> modules(Path jar) {
         try {
             return new ArrayList<>(ModuleFinder.of(jar).findAll());

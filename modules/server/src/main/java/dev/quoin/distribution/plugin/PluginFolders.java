@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The folders into which plugins are dropped: the distribution's, and one elsewhere where it is read-only. */
+/** The plugin directories: the distribution's own, and an optional external one for read-only distributions. */
 public record PluginFolders(List<Path> folders) {
     /** Set by the launcher, because plugins must be known before the configuration can be read. */
     private static final String OTHER = "quoin.plugin-dir";
@@ -20,10 +20,10 @@ public record PluginFolders(List<Path> folders) {
     }
 
     /**
-     * Those of a distribution.
+     * Returns the plugin directories of a distribution.
      *
-     * @param own need not be there
-     * @throws ConfigException when the other one is not there
+     * @param own the distribution's directory, which need not exist
+     * @throws ConfigException if the external directory does not exist
      */
     static PluginFolders of(Path own) {
         String other = System.getProperty(OTHER, "");
@@ -38,9 +38,9 @@ public record PluginFolders(List<Path> folders) {
     }
 
     /**
-     * Refuses a folder that the launcher did not see, since nobody has looked into it.
+     * Rejects a directory that the launcher did not see, because its plugins were not loaded.
      *
-     * @throws ConfigException naming the folder
+     * @throws ConfigException naming the directory
      */
     public static void requireSeen(ConfigValues node) {
         String given = node.optionalText(NodeKeys.PLUGIN_DIR).orElse("");
@@ -51,7 +51,7 @@ public record PluginFolders(List<Path> folders) {
         }
     }
 
-    /** The arguments of a command without the flag that the launcher has obeyed. */
+    /** Removes {@code --plugin-dir}, which the launcher has already handled, from the arguments. */
     public static List<String> withoutFlag(List<String> arguments) {
         List<String> rest = new ArrayList<>();
         for (int i = 0; i < arguments.size(); i++) {
@@ -65,12 +65,12 @@ public record PluginFolders(List<Path> folders) {
         return rest;
     }
 
-    /** Whether a jar lies in one of them. */
+    /** Returns true if the jar is in one of the directories. */
     boolean hold(Path jar) {
         return folders.stream().anyMatch(jar::startsWith);
     }
 
-    /** The jars and folders of jars in them; what begins with a dot is not one. */
+    /** Returns the jars and jar directories, skipping hidden files. */
     List<Path> plugins() {
         List<Path> plugins = new ArrayList<>();
         for (Path folder : folders) {

@@ -9,8 +9,8 @@ import dev.quoin.api.host.Meters;
 import java.util.random.RandomGenerator;
 
 /**
- * The node's host as a plugin sees it. A thread has the class loader of the one that starts it, and a plugin may start
- * agents when the core calls it.
+ * A host that starts agents with a plugin's class loader. A thread inherits the context class loader of its creator,
+ * and a plugin may start agents when the core calls it.
  */
 record PluginHost(Host host, ClassLoader loader) implements Host {
     @Override

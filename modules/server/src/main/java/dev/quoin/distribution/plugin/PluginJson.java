@@ -15,12 +15,12 @@ import java.util.Set;
 final class PluginJson {
     private PluginJson() {}
 
-    /** The list, with paths relative to the distribution where they are in it. */
+    /** Formats all providers. Paths inside the distribution are relative. */
     static String of(PluginCatalog catalog, Path home) {
         return of(catalog.found(), catalog, home);
     }
 
-    /** The same for some of them. */
+    /** Formats the given providers. */
     static String of(List<FoundProvider> plugins, PluginCatalog catalog, Path home) {
         List<Map<String, Object>> list =
                 plugins.stream().map(plugin -> plugin(plugin, catalog, home)).toList();

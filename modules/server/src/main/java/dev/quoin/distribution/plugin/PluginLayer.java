@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Loads a plugin as modules in a layer of its own over the boot layer, so that what it brings cannot clash with what we
- * or other plugins bring. Its own modules come before those of the boot layer.
+ * Loads a plugin into its own module layer above the boot layer, so that its dependencies cannot clash with those of
+ * the host or other plugins. Its own modules take precedence over those of the boot layer.
  */
 final class PluginLayer {
     /** The one module that a plugin never brings itself. */

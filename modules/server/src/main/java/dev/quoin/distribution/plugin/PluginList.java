@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 final class PluginList {
     private PluginList() {}
 
-    /** The list, with paths relative to the distribution where they are in it. */
+    /** Formats all providers. Paths inside the distribution are relative. */
     static String of(PluginCatalog catalog, Path home) {
         List<FoundProvider> plugins = catalog.found();
         int kind = width(plugins.stream().map(f -> f.kind().flag()).toList(), "KIND");
@@ -30,7 +30,7 @@ final class PluginList {
         return text.toString();
     }
 
-    /** Its jar, relative to the distribution where it is in it. */
+    /** Returns the plugin's jar, as a relative path if it is inside the distribution. */
     static Path where(FoundProvider plugin, Path home) {
         return plugin.where().startsWith(home) ? home.relativize(plugin.where()) : plugin.where();
     }

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** {@code quoin plugins}: lists the plugins, or tells about one. */
+/** Implements {@code quoin plugins}: lists all plugins or describes one. */
 public final class PluginsCommand {
     private static final String JSON = "--json";
     private static final List<String> HELP = List.of("--help", "-help", "-h", "help");
 
     private PluginsCommand() {}
 
-    /** Runs with the arguments behind {@code plugins}: perhaps a name, and perhaps {@code --json}. */
+    /** Runs with the arguments after {@code plugins}: an optional name and an optional {@code --json}. */
     public static void run(List<String> arguments, PluginCatalog plugins, Path home, PrintStream out) {
         if (arguments.size() == 1 && HELP.contains(arguments.getFirst())) {
             out.print(Help.PLUGINS);
@@ -36,7 +36,7 @@ public final class PluginsCommand {
         out.print(json ? PluginJson.of(named, plugins, home) : PluginDetails.of(named, plugins, home));
     }
 
-    /** Plugins of several kinds may share a name; the kind before it tells them apart, as in {@code quoin assemble}. */
+    /** Finds plugins by name. A kind prefix distinguishes plugins that share a name, as in {@code quoin assemble}. */
     private static List<FoundProvider> named(String name, PluginCatalog plugins) {
         List<FoundProvider> named = plugins.found().stream()
                 .filter(plugin ->

@@ -27,17 +27,17 @@ final class Services {
                 source);
     }
 
-    /** The providers behind one class loader, without those of its parents. */
+    /** The providers of one class loader, without those of its parents. */
     static List<FoundProvider> in(ClassLoader loader, Path source) {
         return collect(service -> ServiceLoader.load(service, loader), type -> type.getClassLoader() == loader, source);
     }
 
-    /** All that a program has on its class path and its module path. */
+    /** Returns all providers on a program's class path and module path. */
     static List<FoundProvider> on(ClassLoader loader, Path source) {
         return collect(service -> ServiceLoader.load(service, loader), type -> true, source);
     }
 
-    /** A provider that nobody has to look for, as each kind that it is of. */
+    /** Describes an existing provider instance, once for each kind that it implements. */
     static List<FoundProvider> of(Provider provider, Path source) {
         return Arrays.stream(Kind.values())
                 .filter(kind -> kind.services().stream().anyMatch(service -> service.isInstance(provider)))
@@ -92,7 +92,9 @@ final class Services {
         return location.getScheme().equals("file") ? named(Path.of(location)) : otherwise;
     }
 
-    /** Boot modules are reached through a folder that the launcher holds open; people know another path to it. */
+    /**
+     * Translates the path of a boot module, which goes through a file descriptor of the launcher, to its usual path.
+     */
     private static Path named(Path jar) {
         if (!jar.startsWith(OPEN_FOLDERS)) {
             return jar;

@@ -10,9 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The modules of one plugin as seen by each other: which services they have to do with, whose packages those are in,
- * and who requires whom. A service can only be used or provided by a module that requires the one with its package, and
- * requirements must not go in circles.
+ * The services, packages and dependencies of one plugin's modules. A module can use or provide a service only if it
+ * requires the module with the service's package, and dependencies must not form a cycle.
  */
 final class Siblings {
     private final Map<String, String> ownerOfPackage = new HashMap<>();
@@ -40,12 +39,12 @@ final class Siblings {
         return services;
     }
 
-    /** The module among them that a service's type is in. */
+    /** Returns the module that contains the service's type. */
     Optional<String> owner(String service) {
         return Optional.ofNullable(ownerOfPackage.get(packageOf(service)));
     }
 
-    /** Lets one require another unless that would close a circle. */
+    /** Records a dependency and returns true, unless it would create a cycle. */
     boolean mayRequire(String module, String other) {
         if (reaches(other, module, new HashSet<>())) {
             return false;

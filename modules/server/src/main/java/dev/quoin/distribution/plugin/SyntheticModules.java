@@ -12,10 +12,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Gives jars without a module descriptor an explicit one. Left automatic, they would read every module of the boot
- * layer, and fail on the first package that they bring themselves. Theirs says: reads the JDK and the api, exports and
- * opens everything, provides what META-INF/services says as far as somebody here knows the service, and may ask for
- * every service that is provided beside it or that the JDK knows.
+ * Synthesizes descriptors for jars that have none. As automatic modules they would read the whole boot layer and fail
+ * on any package that they duplicate. A synthetic module reads the JDK and the API, and exports and opens all packages.
+ * It provides the known services from META-INF/services, and may use every service of its sibling modules and the JDK.
  */
 final class SyntheticModules {
     private final Collection<ModuleReference> modules;
@@ -77,7 +76,7 @@ final class SyntheticModules {
         return new Renamed(built.build(), automatic);
     }
 
-    /** Libraries also provide what other libraries ask for, which need not be there. */
+    /** Returns true if the service type is available. Libraries may provide services of absent libraries. */
     private boolean isKnown(String service) {
         String home = Siblings.packageOf(service);
         return jdkPackages.contains(home)

@@ -12,20 +12,20 @@ import java.util.ServiceLoader;
 import java.util.spi.ToolProvider;
 
 /**
- * Tools that lie in a folder of {@code lib/} with libraries of their own, and are loaded when a node needs them. Behind
- * their class loader they see the JDK, and none of the node's libraries: theirs are others of the same names.
+ * Loads tools on demand from a subdirectory of {@code lib/}. A tool sees the JDK but not the node's libraries, because
+ * it has different libraries with the same names.
  */
 public final class Tools {
     private Tools() {}
 
-    /** The tool of this name in a folder; nothing where the distribution was assembled without it. */
+    /** Returns the named tool, or empty if the distribution was assembled without it. */
     public static Optional<ToolProvider> find(Path folder, String name) {
         if (!Files.isDirectory(folder)) {
             return Optional.empty();
         }
         List<Path> jars = PluginFolder.at(folder).jars();
         URL[] urls = jars.stream().map(Tools::url).toArray(URL[]::new);
-        // Not closed: the tool loads classes for as long as it runs. The collector takes both.
+        // Not closed: the tool loads classes for as long as it runs. Both are garbage collected afterwards.
         ClassLoader loader = new URLClassLoader("tools", urls, ClassLoader.getPlatformClassLoader());
         return ServiceLoader.load(ToolProvider.class, loader).stream()
                 .map(ServiceLoader.Provider::get)

@@ -7,7 +7,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 
-/** Who made a jar, by its manifest. */
+/** Reads the vendor from a jar's manifest. */
 final class Vendor {
     private Vendor() {}
 

@@ -1,4 +1,4 @@
-/** Finds providers: in the boot layer, in layers of their own, and behind class loaders that hide our libraries. */
+/** Finds providers in the boot layer, in plugin layers and in isolated class loaders. */
 @NullMarked
 package dev.quoin.distribution.plugin;
 

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The arguments of a tool, as texts and paths. A wrong command line is answered by one line, with the usage. */
+/** A tool's arguments, as strings and paths. An invalid command line produces a one-line error with the usage. */
 public record ToolArguments(Arguments read) {
 
     /** Reads a command line. */
@@ -32,10 +32,10 @@ public record ToolArguments(Arguments read) {
     }
 
     /**
-     * Does what the command line says.
+     * Runs the command.
      *
-     * @param out for the help
-     * @throws UsageException where the command only has others below it
+     * @param out receives the help text
+     * @throws UsageException if the command requires a subcommand
      */
     public void run(PrintStream out) {
         Action action = read.command().action();
@@ -48,7 +48,7 @@ public record ToolArguments(Arguments read) {
         }
     }
 
-    /** Refuses more words than these that are no flags. */
+    /** Rejects more than the given number of positional arguments. */
     public ToolArguments upTo(int words) {
         if (read.count() > words) {
             throw wrong("unknown argument \"" + Raw.text(read.word(words)) + "\"");
@@ -86,7 +86,7 @@ public record ToolArguments(Arguments read) {
         return text.isEmpty() ? null : Path.of(text);
     }
 
-    /** Refuses a command line without this flag. */
+    /** Fails if the flag is missing. */
     public void require(String flag) {
         if (text(flag).isEmpty()) {
             throw wrong("--" + flag + " must be given");
@@ -107,7 +107,7 @@ public record ToolArguments(Arguments read) {
         return Path.of(Raw.text(read.word(0)));
     }
 
-    /** The one file that the tool works on; where there is not exactly one, the tool ends with this message. */
+    /** Returns the only file argument. Fails with the given message unless there is exactly one. */
     public Path only(String otherwise) {
         read.expect(1, 1, otherwise);
         return file();

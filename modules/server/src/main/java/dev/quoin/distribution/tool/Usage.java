@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** How tools are called, under the name by which they were. */
+/** Formats usage texts with the name under which the program was invoked. */
 public final class Usage {
     private Usage() {}
 
-    /** One line, for whoever got it wrong. */
+    /** Returns a one-line usage for error messages. */
     public static String line(String program, Command command) {
         List<Command> tools = tools(command);
         return tools.size() == 1
@@ -18,14 +18,14 @@ public final class Usage {
                         + program + " TOOL --help says more";
     }
 
-    /** All tools below a command, each with its flags and what it does. */
+    /** Lists the tools below a command, each with its synopsis and summary. */
     public static String list(String program, Command command) {
         return tools(command).stream()
                 .map(tool -> synopsis(program, tool) + "\n    " + tool.summary() + "\n")
                 .collect(Collectors.joining());
     }
 
-    /** The commands that do something: the command itself, or those below it. */
+    /** Returns the executable commands: the command itself or its subcommands. */
     private static List<Command> tools(Command command) {
         if (command.action() != null) {
             return List.of(command);

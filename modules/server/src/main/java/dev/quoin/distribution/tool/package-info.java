@@ -1,4 +1,4 @@
-/** How the arguments of {@code quoin assemble} and {@code quoin utl} are read, and what is said about wrong ones. */
+/** Argument parsing and usage errors for {@code quoin assemble} and {@code quoin utl}. */
 @NullMarked
 package dev.quoin.distribution.tool;
 

@@ -9,8 +9,8 @@ import dev.quoin.distribution.config.UsageException;
 import java.io.PrintStream;
 
 /**
- * How a tool ends that did not succeed. As {@code quoinutl} and {@code etcdutl} it does so as etcdutl does, for the
- * scripts that look; as {@code quoin utl} like all that {@code quoin} does.
+ * Determines how a tool reports failure. As {@code quoinutl} or {@code etcdutl} it follows etcdutl, for compatibility
+ * with scripts. As {@code quoin utl} it follows the other {@code quoin} commands.
  */
 final class ExitStyle {
     private static final String NAME = System.getenv().getOrDefault("QUOIN_UTL_NAME", "");
@@ -18,7 +18,7 @@ final class ExitStyle {
 
     private ExitStyle() {}
 
-    /** Returns true under the name of etcd's tool, when it says nothing of itself. */
+    /** Returns true if invoked as {@code etcdutl}, in which case the output imitates that tool. */
     static boolean isEtcds() {
         return NAME.equals("etcdutl");
     }
@@ -33,12 +33,12 @@ final class ExitStyle {
         return NAME.isEmpty() ? "quoin utl" : NAME;
     }
 
-    /** The end of a tool: under the name of etcdutl in the words of that, else in a line that names the input. */
+    /** Returns an error with etcdutl's message if invoked as etcdutl, otherwise with a message that names the input. */
     static ConfigException refusal(String etcds, String ours) {
         return new ConfigException(isEtcds() ? etcds : ours);
     }
 
-    /** Runs a tool to its end, which may be that of the process. */
+    /** Runs a tool. A failure may exit the process. */
     static void run(Runnable tool, PrintStream errors) {
         try {
             tool.run();

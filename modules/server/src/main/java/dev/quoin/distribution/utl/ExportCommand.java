@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code export}: makes a member of etcd from one of Quoin, which keeps its place in its cluster. */
+/** {@code export}: converts a Quoin member's data to etcd's format. The member keeps its identity in the cluster. */
 final class ExportCommand {
     private static final List<String> VERSIONS = List.of("3.5", "3.6", "3.7");
 

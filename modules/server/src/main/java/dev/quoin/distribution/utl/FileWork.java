@@ -11,15 +11,15 @@ import java.nio.file.FileSystemException;
 interface FileWork {
     void run() throws IOException;
 
-    /** Does the work; what is wrong with a file ends the process with one line. */
+    /** Runs the work and converts file errors to one-line messages. */
     static void done(FileWork work) {
         done("open", work);
     }
 
     /**
-     * Does the same.
+     * Runs the work and converts file errors to one-line messages.
      *
-     * @param call of the operating system that etcdutl names where it cannot get at a file
+     * @param call the system call that etcdutl names if it cannot access a file
      */
     static void done(String call, FileWork work) {
         try {

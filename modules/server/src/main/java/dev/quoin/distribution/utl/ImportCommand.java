@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 
-/** {@code import}: makes a member of Quoin from one of etcd, which keeps its place in its cluster. */
+/** {@code import}: converts an etcd member's data to Quoin's format. The member keeps its identity in the cluster. */
 final class ImportCommand {
     private ImportCommand() {}
 

@@ -20,9 +20,9 @@ import java.util.Base64;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Prints a member's consensus log, one JSON object a line: the commit index, then every entry. The member may run
- * meanwhile; nothing is locked or changed. What looks damaged beside a running member may be a write that is under way,
- * so it is looked at again before it is believed.
+ * Prints a member's consensus log as JSON lines: the commit index, then every entry. The member may be running; nothing
+ * is locked or changed. A write in progress can look like corruption, so the read is retried before corruption is
+ * reported.
  */
 final class LogDump {
     private static final int ATTEMPTS = 5;
@@ -41,10 +41,10 @@ final class LogDump {
     /**
      * Prints the log.
      *
-     * @param logDir where it lies, empty for its place in the data directory
-     * @param decode whether entries are shown as text rather than as their bytes
-     * @throws ConfigException when there is none, or nobody takes the output any more
-     * @throws ClusterException when it is damaged, after all entries before the damage have been printed
+     * @param logDir the log directory, or empty for the default
+     * @param decode whether to print entries as text instead of bytes
+     * @throws ConfigException if there is no log or the output is closed
+     * @throws ClusterException if the log is corrupt, after all preceding entries have been printed
      */
     void run(Path dataDir, String logDir, boolean decode) {
         String engine = DataDirectory.identityAt(dataDir).consensus();

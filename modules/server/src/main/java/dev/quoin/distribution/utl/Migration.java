@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Copies a member's data directory into a new one that another backend or consensus engine keeps: every row of every
- * table, the consensus log as it is unless the engine is another one, and whose it is. The identity is written last, so
- * a copy that was cut off is no data directory. The old directory is read, and locked meanwhile, but not changed.
+ * Copies a member's data directory to a new one with another backend or consensus engine. It copies all tables, the
+ * identity and, unless the engine changes, the consensus log. The identity is written last, so an interrupted copy is
+ * not a valid data directory. The source is locked but not modified.
  */
 final class Migration {
     private final PluginCatalog plugins;
@@ -34,7 +34,7 @@ final class Migration {
         this.out = out;
     }
 
-    /** A backend and an engine without a name stay as they are. */
+    /** Runs the migration. An empty backend or engine name keeps the current one. */
     void run(Path from, Path to, String toBackend, String toConsensus) {
         requireEmpty(to);
         if (!Files.isDirectory(from.resolve("member"))) {

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A folder that is built under another name and appears whole or not at all. Where the folder is there already, and
- * empty, its content is built in a hidden folder in it: it may be where a disk is mounted. What an interrupted run left
- * is removed by the next one.
+ * A directory that is built under a temporary name and then renamed atomically. If the target exists and is empty, it
+ * may be a mount point, so the content is built in a hidden subdirectory. Leftovers of an interrupted run are removed
+ * by the next run.
  */
 final class NewDirectory implements AutoCloseable {
     private static final String SUFFIX = ".unfinished";
@@ -30,10 +30,10 @@ final class NewDirectory implements AutoCloseable {
     }
 
     /**
-     * Begins a folder.
+     * Starts building a directory.
      *
-     * @param flag which named it
-     * @throws ConfigException when there is something in it
+     * @param flag the flag that named it
+     * @throws ConfigException if the directory is not empty
      */
     static NewDirectory at(String flag, Path folder) {
         Path target = folder.toAbsolutePath().normalize();
@@ -50,7 +50,11 @@ final class NewDirectory implements AutoCloseable {
         }
     }
 
-    /** @throws ConfigException when there is something in a folder that is to be made */
+    /**
+     * Checks a target directory.
+     *
+     * @throws ConfigException if it is not empty
+     */
     static void check(String flag, Path folder) {
         try {
             requireEmpty(flag, folder, folder.toAbsolutePath().normalize().resolve(SUFFIX));
@@ -80,12 +84,12 @@ final class NewDirectory implements AutoCloseable {
         }
     }
 
-    /** Where it is built. */
+    /** Returns the temporary directory. */
     Path path() {
         return building;
     }
 
-    /** Gives it its name, durably. */
+    /** Durably moves the content to the target. */
     void finish() throws IOException {
         if (building.startsWith(target)) {
             try (Stream<Path> files = Files.list(building)) {

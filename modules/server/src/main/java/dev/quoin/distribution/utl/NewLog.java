@@ -19,8 +19,8 @@ import dev.quoin.distribution.plugin.PluginCatalog;
 import java.nio.file.Path;
 
 /**
- * Begins the log of another consensus engine with a member's state. What the old log holds beyond that would be lost,
- * so there must be nothing.
+ * Seeds the log of another consensus engine from a member's state. The old log must have no unapplied entries, because
+ * they would be lost.
  */
 final class NewLog {
     private final PluginCatalog plugins;
@@ -34,10 +34,10 @@ final class NewLog {
     }
 
     /**
-     * Makes the log.
+     * Creates the log.
      *
-     * @param copy has the state already, in this backend
-     * @return the index of the state
+     * @param copy the new data directory, which already holds the state
+     * @return the applied index of the state
      */
     long begin(DataDirectory source, DataDirectory copy, MemberFile member, String backend, String consensus) {
         ConsensusProvider target = plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, consensus);

@@ -22,10 +22,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes the data directory of a member whose state comes from elsewhere. It is there when all of it is durable, or not
- * at all.
- */
+/** Atomically and durably creates a member's data directory from imported state. */
 final class NewMember {
     private final StorageBackendProvider backend;
     private final ConsensusProvider consensus;
@@ -55,7 +52,7 @@ final class NewMember {
         };
     }
 
-    /** Fills an empty backend and says how the log begins. */
+    /** Fills an empty backend and returns the seed of the log. */
     interface Source {
         LogSeed fill(StorageBackend backend) throws IOException;
     }
@@ -82,7 +79,7 @@ final class NewMember {
         }
     }
 
-    /** The one by which the other members know a member that was moved; 0 for one that is new to them. */
+    /** Returns the data directory ID that the peers know for a migrated member, or 0 for a new member. */
     private static long life(StorageBackend store, long member) {
         try (ReadView view = store.openView()) {
             return ClusterTable.life(view, member);

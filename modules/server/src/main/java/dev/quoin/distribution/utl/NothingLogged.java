@@ -6,7 +6,7 @@ import dev.quoin.api.peer.ClusterException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The log in the data directory of a member whose log somebody else keeps: its state is all there is. */
+/** An empty log, for a member whose log is stored externally. */
 record NothingLogged() implements LogReader {
     @Override
     public long commitIndex() {

@@ -22,7 +22,11 @@ final class Output {
     private final PrintStream out;
     private final String form;
 
-    /** @throws ExitException if there is no such form */
+    /**
+     * Selects the output format.
+     *
+     * @throws ExitException if the format is unsupported
+     */
     Output(PrintStream out, String form) {
         if (!List.of("simple", "json", "table", "fields").contains(form)) {
             throw ExitException.of(
@@ -33,20 +37,20 @@ final class Output {
         this.form = form;
     }
 
-    /** The form that the flag says. */
+    /** Creates an output in the format that the flag selects. */
     static Output of(ToolContext with, ToolArguments given) {
         return new Output(with.out(), given.text(FORM));
     }
 
     /**
-     * A value under its three names.
+     * A value with its name in each output format.
      *
-     * @param table the column's head
+     * @param table the column heading
      * @param field the name for {@code fields}
      * @param json the name for {@code json}
-     * @param shown in {@code simple} and {@code table}
-     * @param exact elsewhere
-     * @param quoted whether JSON has it as text
+     * @param shown the value for {@code simple} and {@code table}
+     * @param exact the value for the other formats
+     * @param quoted whether the JSON value is a string
      */
     record Value(String table, String field, String json, String shown, String exact, boolean quoted) {
         static Value number(String table, String field, String json, long value) {

@@ -5,8 +5,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes lines in large pieces, and ends at the first that nobody takes: whoever reads a part of gigabytes does not
- * wait for the rest to be made.
+ * Writes lines in large chunks and stops at the first failed write, so that a reader such as {@code head} does not wait
+ * for gigabytes of unwanted output.
  */
 final class OutputLines implements AutoCloseable {
     private static final int PIECE = 1 << 16;
@@ -19,10 +19,10 @@ final class OutputLines implements AutoCloseable {
     }
 
     /**
-     * Begins a line, which ends the one before.
+     * Ends the previous line and starts a new one.
      *
-     * @return takes the line's text
-     * @throws ConfigException when the output is closed, or full
+     * @return the buffer for the line's text
+     * @throws ConfigException if the output is closed or full
      */
     StringBuilder line() {
         endLine();
@@ -47,7 +47,7 @@ final class OutputLines implements AutoCloseable {
         }
     }
 
-    /** Writes what is left. */
+    /** Flushes the remaining output. */
     @Override
     public void close() {
         endLine();

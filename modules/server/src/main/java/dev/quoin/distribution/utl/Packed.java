@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** The formats in which snapshots are kept to save space. Each is known by its first bytes; no database begins so. */
+/**
+ * Compression and archive formats in which snapshots are often stored. Each has a magic number that no database has.
+ */
 enum Packed {
     GZIP("gzip", 0, "1f8b"),
     ZSTD("zstd", 0, "28b52ffd"),
@@ -29,7 +31,7 @@ enum Packed {
         this.mark = HexFormat.of().parseHex(mark);
     }
 
-    /** The name of the format that a file has, or null for none of these. */
+    /** Returns the name of the file's format, or null if it is none of these. */
     static @Nullable String format(DiskFile file) throws IOException {
         for (Packed each : values()) {
             ByteBuffer found = ByteBuffer.allocate(each.mark.length);

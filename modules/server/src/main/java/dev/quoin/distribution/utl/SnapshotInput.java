@@ -43,7 +43,7 @@ final class SnapshotInput {
         }
     }
 
-    /** Whoever asks by the name of etcdutl is told what that says of such a file, which comes later. */
+    /** Rejects a compressed file. If invoked as etcdutl, skips the check so that etcdutl's error is reported later. */
     private static void requireUnpacked(Path file, DiskFile opened) throws IOException {
         String format = ExitStyle.isEtcds() ? null : Packed.format(opened);
         if (format != null) {

@@ -10,7 +10,7 @@ import dev.quoin.distribution.tool.ToolArguments;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code snapshot status}: what a snapshot file holds. */
+/** {@code snapshot status}: summarizes a snapshot file. */
 final class StatusCommand {
     private StatusCommand() {}
 

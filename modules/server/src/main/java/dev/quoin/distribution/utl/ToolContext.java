@@ -4,9 +4,9 @@ import dev.quoin.distribution.plugin.PluginCatalog;
 import java.io.PrintStream;
 
 /**
- * The surroundings of all tools.
+ * The context shared by all tools.
  *
- * @param out for what was asked for
- * @param messages for everything else
+ * @param out receives results
+ * @param messages receives diagnostics and progress
  */
 record ToolContext(PluginCatalog plugins, PrintStream out, PrintStream messages) {}

@@ -8,7 +8,7 @@ import dev.quoin.distribution.tool.Usage;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Reads the arguments behind {@code quoin utl} and runs the tool. */
+/** Reads the arguments after {@code quoin utl} and runs the tool. */
 public final class Utl {
     private Utl() {}
 
@@ -27,7 +27,7 @@ public final class Utl {
     /** The tree of all tools. */
     public static Command commands(PluginCatalog plugins, PrintStream out) {
         ToolContext with = new ToolContext(plugins, out, System.err);
-        // Shells complete the lines of programs, whose names are one word.
+        // Shell completion needs a one-word program name.
         String program = ExitStyle.isPlain() ? "quoinutl" : ExitStyle.name();
         Command root = new Command("", "", "Tools for the data of a member that does not run.");
         return root.with(
@@ -48,7 +48,7 @@ public final class Utl {
         if (command.action() != null || given.on("help") || ExitStyle.isPlain()) {
             given.run(out);
         } else {
-            // To etcdutl, this is no mistake.
+            // etcdutl does not treat this as an error.
             out.println(Usage.line(ExitStyle.name(), command));
         }
     }

@@ -6,11 +6,11 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** {@code version}: the etcd whose files these tools read and write. */
+/** {@code version}: prints the etcd version whose files these tools read and write. */
 final class VersionCommand {
     private VersionCommand() {}
 
-    /** As etcdutl's, it takes any words. */
+    /** Ignores extra arguments, as etcdutl does. */
     static Command command(ToolContext with) {
         return new Command("version", "", "Shows the version.").does(arguments -> FileWork.done(() -> run(with.out())));
     }
@@ -24,7 +24,7 @@ final class VersionCommand {
         }
     }
 
-    /** The first line of a file, from behind its colon. */
+    /** Returns the text after the colon in a file's first line. */
     private static String line(String file) throws IOException {
         Path path = Path.of(System.getProperty("quoin.home", "."), "lib", file);
         return Files.readAllLines(path).getFirst().replaceFirst(".*: ", "");

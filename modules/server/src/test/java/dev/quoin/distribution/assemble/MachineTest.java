@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Native files, as the first bytes of real ones. */
+/** Tests architecture detection with the first bytes of real native files. */
 class MachineTest {
     private static final byte[] ELF = {0x7f, 'E', 'L', 'F', 2, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 3, 0};
     private static final byte[] MACH = {(byte) 0xcf, (byte) 0xfa, (byte) 0xed, (byte) 0xfe, 12, 0, 0, 1};
@@ -17,13 +17,13 @@ class MachineTest {
     private Path folder;
 
     @Test
-    void theHeaderSaysWhichProcessorAFileIsFor() throws IOException {
+    void detectsArchitectureFromElfHeader() throws IOException {
         assertThat(Machine.of(file(ELF, 62, 0))).contains(Machine.X86_64);
         assertThat(Machine.of(file(ELF, 183, 0))).contains(Machine.AARCH64);
     }
 
     @Test
-    void filesOfOtherProcessorsAndSystemsAreForNone() throws IOException {
+    void ignoresUnsupportedPlatforms() throws IOException {
         assertThat(Machine.of(file(ELF, 243, 0))).isEmpty();
         assertThat(Machine.of(file(ELF, 62, 1))).isEmpty();
         assertThat(Machine.of(file(MACH))).isEmpty();

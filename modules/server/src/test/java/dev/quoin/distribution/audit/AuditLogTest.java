@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records become lines of a file. */
+/** Tests writing audit records to a file. */
 class AuditLogTest {
     private static final String TIME = "\"ts\":\"\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z\"";
 
@@ -29,7 +29,7 @@ class AuditLogTest {
     private Path folder;
 
     @Test
-    void aLineSaysWhoDidWhat() throws IOException {
+    void recordsUserMethodAndKeys() throws IOException {
         Path file = folder.resolve("audit.log");
         try (AuditLog log = AuditLog.open(host, options(file.toString(), "{}"))) {
             log.heard(put(ByteString.copyFromUtf8("a \"b\"")));
@@ -52,11 +52,11 @@ class AuditLogTest {
     }
 
     @Test
-    void aFullFileGivesWayToAFreshOne() throws IOException {
+    void rotatesFullFile() throws IOException {
         Path file = folder.resolve("audit.log");
         ByteString key = ByteString.copyFromUtf8("k".repeat(2000));
         for (int i = 0; i < 3; i++) {
-            // Each time more than the megabyte that a file may have.
+            // Each round exceeds the file size limit of 1 MB.
             try (AuditLog log = AuditLog.open(host, options(file.toString(), "{\"maxsize\": 1}"))) {
                 for (int j = 0; j < 600; j++) {
                     log.heard(put(key));
@@ -74,7 +74,7 @@ class AuditLogTest {
     }
 
     @Test
-    void whatCannotBeWrittenIsCounted() {
+    void countsRecordsDroppedByFailedWrites() {
         SimHost sim = SimHost.alone(1);
         try (AuditLog log = AuditLog.open(sim, options("/dev/full", "{}"))) {
             log.heard(put(ByteString.copyFromUtf8("a")));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A policy picks calls, and says where it is wrong. */
+/** Tests audit policy matching and error messages. */
 class PolicyFileTest {
     private static final String EXAMPLE = """
             rules:
@@ -47,7 +47,7 @@ class PolicyFileTest {
         "root, /events/a, false",
         "alice, /events/a, false"
     })
-    void theFirstRuleThatFitsDecides(String user, String key, boolean picked) {
+    void firstMatchingRuleDecides(String user, String key, boolean picked) {
         assertThat(policy(EXAMPLE).picks(put(user, key))).isEqualTo(picked);
     }
 
@@ -61,7 +61,7 @@ class PolicyFileTest {
         "/a, /events/, false, true",
         "/a, /events/1, true, true"
     })
-    void rangesThatOverlapCount(String key, String end, boolean touches, boolean touchesOthers) {
+    void matchesOverlappingRanges(String key, String end, boolean touches, boolean touchesOthers) {
         AuditRecord deletion = record(
                 "alice",
                 "KV/DeleteRange",
@@ -77,7 +77,7 @@ class PolicyFileTest {
     }
 
     @Test
-    void whoIsRefusedIsRecordedAlways() {
+    void alwaysRecordsDeniedCalls() {
         AuditRecord refused = new AuditRecord(
                 Caller.of("alice", 1),
                 "127.0.0.1:1",
@@ -93,7 +93,7 @@ class PolicyFileTest {
     }
 
     @Test
-    void aSwitchMayBeSpelledAsYamlAllows() {
+    void acceptsYamlBooleanSpellings() {
         assertThat(policy("rules: [{record: FALSE, prefixes: [/events/]}, {record: on}]")
                         .picks(put("alice", "/events/a")))
                 .isFalse();

@@ -5,7 +5,7 @@ import dev.quoin.testkit.auth.AuthProviderConformance;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The choice to have no authentication against the kit. */
+/** Runs the conformance kit against the provider that disables authentication. */
 final class NoAuthConformanceTest extends AuthProviderConformance {
     @Override
     public AuthProvider provider() {

@@ -28,13 +28,13 @@ class CommandLineTest {
     }
 
     @Test
-    void aSwitchAloneDoesNotSwallowWhatFollows() {
+    void booleanFlagDoesNotConsumeNextArgument() {
         assertThat(parse("--loud", "--name", "a")).isEqualTo(Map.of("loud", "true", "name", "a"));
         assertThat(parse("--loud=false")).isEqualTo(Map.of("loud", "false"));
     }
 
     @Test
-    void theLastOfSeveralWins() {
+    void lastRepeatedFlagWins() {
         assertThat(parse("--name=a", "--name", "b")).isEqualTo(Map.of("name", "b"));
     }
 
@@ -63,7 +63,7 @@ class CommandLineTest {
     }
 
     @Test
-    void allFlagsAreAskedForByAWordBehindHelp() {
+    void helpAllRequestsAllFlags() {
         for (List<String> form : List.of(List.of("--help", "all"), List.of("-h", "all"), List.of("--help=all"))) {
             assertThat(CommandLine.parse(form, TABLE).help())
                     .as(form.toString())
@@ -86,7 +86,7 @@ class CommandLineTest {
                 "--loud=4      | invalid value \"4\" for --loud: not true or false",
                 "--wait=3      | invalid value \"3\" for --wait: not a duration such as 500ms or 1m30s",
             })
-    void whatCannotBeUnderstoodIsAUsageError(String argument, String message) {
+    void malformedArgumentIsUsageError(String argument, String message) {
         assertThatExceptionOfType(UsageException.class)
                 .isThrownBy(() -> parse(argument))
                 .withMessage(message);
@@ -103,14 +103,14 @@ class CommandLineTest {
                         + " has: use --discovery-token and --discovery-endpoints",
                 "--cors=x                    | flag --cors needs the plugin http, which is not there",
             })
-    void whatIsUnderstoodButRefusedIsAConfigurationError(String argument, String message) {
+    void rejectedArgumentIsConfigurationError(String argument, String message) {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> parse(argument))
                 .withMessage(message);
     }
 
     @Test
-    void nothingMayStandBehindTwoDashes() {
+    void rejectsArgumentsAfterDoubleDash() {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> parse("--name=a", "--", "b"))
                 .withMessage("\"b\" is not a valid flag");
@@ -118,7 +118,7 @@ class CommandLineTest {
     }
 
     @Test
-    void valuesOfEtcdThatSayWhatHappensAnywayAreAccepted() {
+    void acceptsEtcdValuesThatMatchActualBehavior() {
         assertThat(parse("--peer-auto-tls=false", "--client-cert-auth=false", "--name=a"))
                 .isEqualTo(Map.of("name", "a"));
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where the members of a new cluster are looked up. */
+/** Tests the discovery settings. */
 class DiscoveryKeysTest {
     private static final ClusterSource.Registry ALL_GIVEN = new ClusterSource.Registry(
             "token",
@@ -27,7 +27,7 @@ class DiscoveryKeysTest {
             "secret");
 
     @Test
-    void everyFlagSaysWhatEtcdsSays() {
+    void parsesAllDiscoveryFlags() {
         NodeOptions options = read(
                 "--name=m1",
                 "--discovery-token=token",
@@ -50,7 +50,7 @@ class DiscoveryKeysTest {
     }
 
     @Test
-    void aFileSaysTheSameInASection(@TempDir Path folder) throws IOException {
+    void parsesDiscoverySectionOfFile(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("etcd.yml"), """
                 discovery-fallback: 'proxy'
                 discovery-config:
@@ -88,7 +88,7 @@ class DiscoveryKeysTest {
                 "--discovery-fallback=proxy                                | v2 proxy is deprecated, and"
                         + " --discovery-fallback can't be configured as \"proxy\"",
             })
-    void whatDoesNotFitEndsTheStart(String arguments, String message) {
+    void rejectsConflictingSettings(String arguments, String message) {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> read(arguments.split(" ")))
                 .withMessage(message);

@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Holds the flags against the list of those that etcd 3.7.1 has, and the documentation against the flags. */
+/** Checks the flags against those of etcd 3.7.1, and the documentation against the flags. */
 class EtcdFlagsTest {
-    /** Where the default differs, and why is in docs/compatibility.md. */
+    /** Flags whose default differs from etcd's; docs/compatibility.md explains why. */
     private static final Set<String> OTHER_DEFAULTS = Set.of("data-dir");
 
     private static final Path DOCUMENT = Path.of("../../docs/compatibility.md");
@@ -46,7 +46,7 @@ class EtcdFlagsTest {
     }
 
     @Test
-    void theDocumentationListsThoseThatDoNothing() throws IOException {
+    void documentationListsRejectedAndIgnoredFlags() throws IOException {
         String document = Files.readString(DOCUMENT);
         assertThat(document).contains(BEGIN, END);
         String listed = document.substring(document.indexOf(BEGIN) + BEGIN.length(), document.indexOf(END));
@@ -58,7 +58,7 @@ class EtcdFlagsTest {
                 + etcd().keySet().stream().map(EtcdFlagsTest::row).collect(Collectors.joining()) + "\n";
     }
 
-    /** A flag that is refused or has no effect; nothing for all others. */
+    /** Returns the table row for a rejected or ignored flag, otherwise an empty string. */
     private static String row(String name) {
         EtcdFlag missing = EtcdFlags.find(name);
         String idle = WithoutEffect.reason(name);

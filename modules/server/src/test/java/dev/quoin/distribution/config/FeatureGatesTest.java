@@ -7,16 +7,16 @@ import org.junit.jupiter.api.Test;
 
 class FeatureGatesTest {
     @Test
-    void theCheckIsOnUnlessSwitchedOff() {
+    void compactHashCheckIsEnabledByDefault() {
         assertThat(isOn("")).isTrue();
         assertThat(isOn("CompactHashCheck=true")).isTrue();
         assertThat(isOn("LeaseCheckpoint=true, CompactHashCheck=false")).isFalse();
         assertThat(isOn("LeaseCheckpoint=T,CompactHashCheck=0")).isFalse();
     }
 
-    /** The help says first which are on, and then which are off. */
+    /** The help lists the enabled gates before the disabled ones. */
     @Test
-    void theHelpNamesAllThatCanBeSwitched() {
+    void helpListsAllConfigurableGates() {
         String help = NodeKeys.spec().key("feature-gates").orElseThrow().description();
         int on = help.indexOf("Off: ");
         for (String gate : FeatureGates.all().keySet()) {
@@ -45,7 +45,7 @@ class FeatureGatesTest {
     }
 
     @Test
-    void whatIsUnknownOrNotSupportedIsRefusedByName() {
+    void rejectsUnknownAndUnsupportedGates() {
         assertThatThrownBy(() -> FeatureGates.parse("Nonsense=true"))
                 .isInstanceOf(UsageException.class)
                 .hasMessage("invalid value \"Nonsense=true\" for --feature-gates: unrecognized feature gate: Nonsense");

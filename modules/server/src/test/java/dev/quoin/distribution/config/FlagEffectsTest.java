@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a flag says arrives at the options of the feature that it is about. */
+/** Tests that each flag reaches the options of its feature. */
 class FlagEffectsTest {
     @Test
-    void ofMembersAndTheirComparison() {
+    void appliesMembershipAndCorruptionFlags() {
         NodeOptions options = options(
                 "--max-learners=3",
                 "--strict-reconfig-check=false",
@@ -30,7 +30,7 @@ class FlagEffectsTest {
     }
 
     @Test
-    void ofConnections() {
+    void appliesConnectionFlags() {
         NodeOptions options = options(
                 "--max-concurrent-streams=7",
                 "--grpc-keepalive-interval=3s",
@@ -45,13 +45,13 @@ class FlagEffectsTest {
     }
 
     @Test
-    void ofDurability() {
+    void appliesDurabilityFlags() {
         assertThat(options().durability().unsafeNoFsync()).isFalse();
         assertThat(options("--unsafe-no-fsync").durability().unsafeNoFsync()).isTrue();
     }
 
     @Test
-    void ofWhatComesFirstUnderLoad() {
+    void appliesPriorityGates() {
         NodeOptions usual = options();
         assertThat(usual.limits().fastLeaseKeepAlive()).isTrue();
         assertThat(usual.limits().priorityRequest()).isTrue();
@@ -61,7 +61,7 @@ class FlagEffectsTest {
     }
 
     @Test
-    void ofTokens() {
+    void validatesTokenFlags() {
         assertThatThrownBy(() -> options("--auth-token=paper"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("paper");

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the start script decides before there is a JVM: its parts are run alone, and start no node. */
+/** Tests the launcher script's parts in isolation, without starting a JVM. */
 class LauncherTest {
     private static final Path PARTS =
             Path.of("../../distribution/src/assembly/launcher").toAbsolutePath().normalize();
@@ -36,7 +36,7 @@ class LauncherTest {
         Files.writeString(file, text);
     }
 
-    /** Runs parts in this order, and returns what a line of shell prints of the result. */
+    /** Sources the parts in order and returns the value of a shell expression. */
     private String run(String parts, String print, Map<String, String> variables, String... arguments)
             throws IOException, InterruptedException {
         String script = "for part in " + parts + "; do . \"$launcher/$part\"; done; printf '%s' " + print;
@@ -88,7 +88,7 @@ class LauncherTest {
                 "backend:    lmdb\nmemory:    256 MiB\n",
                 "{}\n",
             })
-    void aFileMeansTheSameToTheScriptAndToTheNode(String text) throws Exception {
+    void scriptAndNodeParseFileIdentically(String text) throws Exception {
         write("quoin.yaml", text);
         String flag = "--config-file=" + folder.resolve("quoin.yaml");
         Settings settings = Settings.read(List.of(flag), Map.of(), NodeKeys.spec(), List.of());
@@ -128,7 +128,7 @@ class LauncherTest {
         "65536, 512, max, 448",
         "65536, 8192, 4096, 2048",
     })
-    void withoutABudgetTheMachineDecides(long machine, String inner, String outer, long budget) throws Exception {
+    void derivesDefaultBudgetFromMachineMemory(long machine, String inner, String outer, long budget) throws Exception {
         write("proc/meminfo", "MemTotal:       " + machine * 1024 + " kB\n");
         write("proc/self/cgroup", "0::/outer/inner\n");
         write("sys/fs/cgroup/outer/memory.max", bytes(outer));
@@ -140,7 +140,7 @@ class LauncherTest {
         return (mebibytes.equals("max") ? mebibytes : Long.toString(Long.parseLong(mebibytes) * MEBI)) + "\n";
     }
 
-    /** In the order in which java gets them, where the last one wins. */
+    /** Options are passed to java in order, and the last one wins. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -163,7 +163,7 @@ class LauncherTest {
 
     @ParameterizedTest
     @CsvSource({"25, true", "25.0.3, true", "28-ea, false", "250, false"})
-    void onlyAJavaThatKnowsItGetsTheOptionForTheInterpreter(String version, boolean given) throws Exception {
+    void passesInterpreterOptionOnlyToSupportingJava(String version, boolean given) throws Exception {
         write("lib/shipped-plugins", "raft\n");
         write("lib/jvm.options", "");
         write("plugins/raft/raft.jar", "");

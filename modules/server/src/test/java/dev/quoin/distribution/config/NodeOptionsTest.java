@@ -31,7 +31,7 @@ class NodeOptionsTest {
     }
 
     @Test
-    void aNameAloneNamesDirectoryAndCluster() {
+    void nameDeterminesDefaultDirectoryAndCluster() {
         NodeOptions options = options("--name=m1");
         assertThat(options.identity().dataDir()).isEqualTo(Path.of("m1.quoin"));
         assertThat(options.joining().cluster()).hasToString("m1=http://localhost:2380");
@@ -93,7 +93,7 @@ class NodeOptionsTest {
                 "--max-request-bytes=999999999999 | must be at most 536870912",
                 "--transport= | --transport must name at least one client transport",
             })
-    void whatDoesNotFitTogetherIsRefused(String arguments, String message) {
+    void rejectsConflictingOptions(String arguments, String message) {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> options(arguments))
                 .withMessageContaining(message);
@@ -113,7 +113,7 @@ class NodeOptionsTest {
                 "--initial-cluster-state=existing --initial-cluster=default=http://a:1,b=http://a:1 | initial cluster"
                         + " b=http://a:1,default=http://a:1 has duplicate url",
             })
-    void whatNoMemberCanBeginWithIsRefused(String arguments, String message) {
+    void rejectsInvalidBootstrapOptions(String arguments, String message) {
         NodeOptions options = options(arguments);
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(options::checkBootstrap)
@@ -128,7 +128,7 @@ class NodeOptionsTest {
         assertThat(options.joining().cluster().urlsOfOthers("default"))
                 .extracting(URI::toString)
                 .containsExactly("http://localhost:3", "http://localhost:4");
-        // Whoever joins is known by the URLs that were announced for it.
+        // A joining member is identified by the URLs with which it was added.
         options("--initial-cluster-state=existing --initial-cluster=default=http://localhost:9")
                 .checkBootstrap();
     }
@@ -143,7 +143,7 @@ class NodeOptionsTest {
     }
 
     @Test
-    void compactsByItselfAsEtcdReadsIt() {
+    void parsesAutoCompactionLikeEtcd() {
         assertThat(compaction("periodic", "0")).isEqualTo(CompactionOptions.OFF);
         assertThat(compaction("periodic", "3")).isEqualTo(CompactionOptions.periodic(Duration.ofHours(3)));
         assertThat(compaction("periodic", "6s")).isEqualTo(CompactionOptions.periodic(Duration.ofSeconds(6)));
@@ -162,7 +162,7 @@ class NodeOptionsTest {
                 "revision  | 5m  | invalid value \"5m\" for --auto-compaction-retention: not a number of revisions, as"
                         + " --auto-compaction-mode=revision wants",
             })
-    void compactionThatIsNotUnderstoodEndsTheStart(String mode, String retention, String message) {
+    void rejectsInvalidAutoCompaction(String mode, String retention, String message) {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> compaction(mode, retention))
                 .withMessage(message);

@@ -37,7 +37,7 @@ class SettingsTest {
     private Path folder;
 
     @Test
-    void flagsThatWereExperimentalCountUnderTheirLaterNames() {
+    void mapsExperimentalFlagsToCurrentNames() {
         Settings settings = Settings.read(
                 List.of(
                         "--experimental-initial-corrupt-check=true",
@@ -60,7 +60,7 @@ class SettingsTest {
     }
 
     @Test
-    void aFlagIsAsGoodAsAVariable() {
+    void readsFlagsAndVariables() {
         assertThat(read(List.of("--name=a"), Map.of()).node().text("name")).isEqualTo("a");
         assertThat(read(List.of(), Map.of("ETCD_NAME", "b")).node().text("name"))
                 .isEqualTo("b");
@@ -87,7 +87,7 @@ class SettingsTest {
     }
 
     @Test
-    void variablesNobodyKnowsAreNamedButNotShown() {
+    void reportsUnknownVariablesWithoutValues() {
         Settings settings = read(
                 List.of(),
                 Map.of("ETCD_ROOT_PASSWORD", "hush", "QUOIN_JAVA_OPTS", "-Xmx1g", "PATH", "/bin", "ETCD_DATA_DIR", ""));
@@ -112,7 +112,7 @@ class SettingsTest {
     }
 
     @Test
-    void aFileSilencesFlagsAndVariables() throws IOException {
+    void fileOverridesFlagsAndVariables() throws IOException {
         Path file = write("name: filed\nrock-cache: 2MiB\n");
         Settings settings = read(
                 List.of("--name=a", "--config-file", file.toString()), Map.of("ETCD_DATA_DIR", "d", "ETCD_NAME", "b"));
@@ -132,7 +132,7 @@ class SettingsTest {
     }
 
     @Test
-    void aFileHoldsWhatEtcdsFilesHold() throws IOException {
+    void readsEtcdConfigurationFile() throws IOException {
         ConfigValues node = read(file("""
                         # as etcd's sample file has it
                         name: 'm1'
@@ -157,10 +157,10 @@ class SettingsTest {
         assertThat(node.number("max-txn-ops")).isEqualTo(64);
     }
 
-    /** YAML has other ideas of each of these. */
+    /** YAML would interpret each of these as something other than the literal text. */
     @ParameterizedTest
     @ValueSource(strings = {"12e45678", "1.10", "1e3", "0x10", "007", "yes", "2026-01-02", "'null'", "1_000", ".inf"})
-    void aTextInAFileIsWhatWasTyped(String typed) throws IOException {
+    void preservesStringsInFileAsWritten(String typed) throws IOException {
         ConfigValues node = read(file("name: " + typed + "\ninitial-cluster-token: " + typed))
                 .node();
         assertThat(node.text("name")).isEqualTo(typed.replace("'", ""));
@@ -189,7 +189,7 @@ class SettingsTest {
     }
 
     @Test
-    void aFileIsReadAsEditorsSaveIt() throws IOException {
+    void handlesByteOrderMarkLineEndingsAndEncoding() throws IOException {
         assertThat(read(file("\uFEFFname: m1\r\nmax-txn-ops: 64\r\n")).node().text("name"))
                 .isEqualTo("m1");
         Path latin = Files.write(folder.resolve("latin.yaml"), "name: m1\n# für\n".getBytes(ISO_8859_1));
@@ -198,7 +198,7 @@ class SettingsTest {
                 .withMessage("read " + latin + ": line 2 is not in UTF-8: save the file in that encoding");
     }
 
-    /** A folded text ends in a line end, and has spaces where its lines were. */
+    /** A folded YAML scalar has a trailing newline, and spaces in place of its line breaks. */
     @Test
     void addressesMayStandOnLinesOfTheirOwn() throws IOException {
         NodeOptions options = NodeOptions.of(read(file("""
@@ -218,7 +218,7 @@ class SettingsTest {
     }
 
     @Test
-    void whatWindowsLeavesBehindAVariableDoesNotCount() {
+    void ignoresTrailingCarriageReturns() {
         ConfigValues node = read(
                         List.of("--max-learners=2\r"),
                         Map.of(
@@ -234,7 +234,7 @@ class SettingsTest {
     }
 
     @Test
-    void whatEtcdOnceHadIsTakenFromEverySourceAndToldOf() throws IOException {
+    void acceptsAndReportsLegacyFlagsFromAllSources() throws IOException {
         Settings settings = read(file("""
                         proxy: 'off'
                         proxy-dial-timeout: 1000
@@ -266,7 +266,7 @@ class SettingsTest {
     }
 
     @Test
-    void whatAsksForAThingOfThePastIsRefused() throws IOException {
+    void rejectsRemovedFeatures() throws IOException {
         assertFileFails("proxy: readonly", " cannot be \"readonly\": there is no proxy of etcd 2");
         assertFileFails(
                 "peer-transport-security: {ca-file: x.pem}",
@@ -280,7 +280,7 @@ class SettingsTest {
     }
 
     @Test
-    void aFormerVariableIsCalledAsItWasTyped() {
+    void errorsUseLegacyVariableNameAsGiven() {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> read(List.of(), Map.of("ETCD_EXPERIMENTAL_MAX_LEARNERS", "many")))
                 .withMessage("ETCD_EXPERIMENTAL_MAX_LEARNERS: invalid value \"many\" for --max-learners: not a number");
@@ -293,7 +293,7 @@ class SettingsTest {
     }
 
     @Test
-    void aFileWithMistakesIsNamedWithThem() throws IOException {
+    void errorsNameFileAndMistake() throws IOException {
         assertFileFails("nmae: x", " has an unknown key: nmae");
         assertFileFails("name: [a", " cannot be understood in line 1: ");
         assertFileFails("name: a\nname: b", " cannot be understood in line 2: found duplicate key name");

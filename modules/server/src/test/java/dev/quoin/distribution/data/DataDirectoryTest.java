@@ -21,7 +21,7 @@ class DataDirectoryTest {
     private Path folder;
 
     @Test
-    void aNewDirectoryIsTheOwnersAlone() throws IOException {
+    void newDirectoryIsAccessibleOnlyToOwner() throws IOException {
         Path path = folder.resolve("a/b");
         try (DataDirectory directory = DataDirectory.open(path)) {
             assertThat(directory.identity()).isEmpty();
@@ -32,7 +32,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void whatWasRecordedIsFoundAgain() {
+    void identitySurvivesReopen() {
         create();
         try (DataDirectory directory = DataDirectory.open(path())) {
             assertThat(directory.identity()).contains(MEMBER);
@@ -40,7 +40,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void onlyOneMayHoldIt() {
+    void lockIsExclusive() {
         try (DataDirectory held = DataDirectory.open(path())) {
             assertThat(held.identity()).isEmpty();
             assertFails("data directory " + path() + " is in use by another process");
@@ -49,7 +49,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aStartThatWasCutOffIsStartedAgain() throws IOException {
+    void recoversFromInterruptedFirstStart() throws IOException {
         Files.createDirectories(path().resolve("member"));
         Files.createFile(path().resolve("member/lock"));
         Files.writeString(path().resolve("member/identity.new"), "quoin-d");
@@ -59,7 +59,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void somebodyElsesDirectoryIsLeftAlone() throws IOException {
+    void rejectsForeignDirectory() throws IOException {
         Files.createDirectory(path());
         Files.createFile(path().resolve("photo.jpg"));
         assertFails("data directory " + path()
@@ -78,7 +78,7 @@ class DataDirectoryTest {
                 "wal/",
                 "member/wal/lost+found/"
             })
-    void whatIsNobodysDataIsNoHindrance(String found) throws IOException {
+    void toleratesHarmlessFiles(String found) throws IOException {
         Path file = path().resolve(found);
         Files.createDirectories(found.endsWith("/") ? file : file.getParent());
         if (!found.endsWith("/")) {
@@ -106,7 +106,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void theLogOfAnEtcdIsLeftAlone() throws IOException {
+    void rejectsEtcdWalDirectory() throws IOException {
         Guard.place(folder);
         Guard.requireNotEtcds("--wal-dir", folder);
         Files.createFile(folder.resolve("0000000000000000-0000000000000000.wal"));
@@ -117,7 +117,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void whatKeepsEtcdOutIsNoLog() {
+    void guardFileDoesNotCountAsLog() {
         create();
         Path log = path().resolve("member/wal");
         try (DataDirectory directory = DataDirectory.open(path())) {
@@ -129,7 +129,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void furtherFilesInOurOwnAreNoHindrance() throws IOException {
+    void toleratesExtraFilesInInitializedDirectory() throws IOException {
         create();
         Files.createFile(path().resolve("note.txt"));
         try (DataDirectory directory = DataDirectory.open(path())) {
@@ -138,7 +138,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aFileIsNoDirectory() throws IOException {
+    void rejectsRegularFileAsDirectory() throws IOException {
         Files.createFile(path());
         assertFails("cannot access data directory " + path() + ": not a directory");
     }

@@ -19,7 +19,7 @@ class FoldersTest {
     Path home;
 
     @Test
-    void membersThatStartAtOnceMakeTheFolderAboveThemTogether() throws Exception {
+    void createsSharedParentConcurrently() throws Exception {
         try (ExecutorService threads = Executors.newFixedThreadPool(MEMBERS)) {
             for (int round = 0; round < 200; round++) {
                 Path shared = home.resolve("data" + round);

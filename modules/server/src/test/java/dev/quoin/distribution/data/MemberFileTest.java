@@ -21,7 +21,7 @@ class MemberFileTest {
     }
 
     @Test
-    void isTheTextThatItsFormatPageShows() {
+    void matchesDocumentedFormat() {
         assertThat(new String(MEMBER.encode(), US_ASCII)).isEqualTo("""
                         quoin-data 1
                         backend rocksdb
@@ -44,7 +44,7 @@ class MemberFileTest {
     }
 
     @Test
-    void everyCutIsNoticed() {
+    void detectsEveryTruncation() {
         byte[] good = MEMBER.encode();
         for (int length = 0; length < good.length; length++) {
             assertRefused(Arrays.copyOf(good, length), "length " + length);
@@ -52,7 +52,7 @@ class MemberFileTest {
     }
 
     @Test
-    void aLaterFormatIsCalledThat() {
+    void reportsNewerFormat() {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> MemberFile.decode(FILE, "quoin-data 2\nanything".getBytes(US_ASCII)))
                 .withMessage("d/member/identity is of format 2, which a later Quoin wrote; this one reads format 1");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Names as the system's resolver completes them. */
+/** Tests name completion with the resolver's search list. */
 class SearchListTest {
     /** The file of a pod. */
     private static final SearchList POD = SearchList.of(List.of(
@@ -15,7 +15,7 @@ class SearchListTest {
             "options timeout:1 ndots:5"));
 
     @Test
-    void aShortNameIsLookedForInTheDomainsFirst() {
+    void triesSearchDomainsFirstForShortName() {
         assertThat(POD.namesFor("_etcd-server._tcp.etcd"))
                 .containsExactly(
                         "_etcd-server._tcp.etcd.default.svc.cluster.local.",
@@ -25,7 +25,7 @@ class SearchListTest {
     }
 
     @Test
-    void aNameWithEnoughDotsIsTakenAsItIsFirst() {
+    void triesNameWithEnoughDotsFirst() {
         assertThat(POD.namesFor("_etcd-server._tcp.a.b.c.d"))
                 .startsWith("_etcd-server._tcp.a.b.c.d.")
                 .hasSize(4);
@@ -35,7 +35,7 @@ class SearchListTest {
     }
 
     @Test
-    void aDotAtTheEndSaysThatANameIsWhole() {
+    void trailingDotMarksFullyQualifiedName() {
         assertThat(POD.namesFor("_etcd-server._tcp.etcd.")).containsExactly("_etcd-server._tcp.etcd.");
         assertThat(SearchList.of(List.of()).namesFor("a")).containsExactly("a.");
     }

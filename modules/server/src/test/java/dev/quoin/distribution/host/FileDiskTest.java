@@ -34,7 +34,7 @@ class FileDiskTest {
     }
 
     @Test
-    void extendsWithZerosAndCuts() throws IOException {
+    void extendsWithZerosAndTruncates() throws IOException {
         try (DiskFile file = disk.open(folder.resolve("f"))) {
             file.write(ByteBuffer.wrap("abc".getBytes(US_ASCII)), 0);
             file.setSize(1_000_003);
@@ -64,9 +64,9 @@ class FileDiskTest {
         assertThat(disk.list(sub)).isEmpty();
     }
 
-    /** A closed file cannot be synced; one that is left to the operating system does not try. */
+    /** Syncing a closed file fails, which shows whether a sync was attempted. */
     @Test
-    void syncsOnlyWhereItIsToBeDurable() throws IOException {
+    void syncsOnlyIfDurable() throws IOException {
         DiskFile durable = disk.open(folder.resolve("f"));
         durable.close();
         assertThatThrownBy(durable::sync).isInstanceOf(ClosedChannelException.class);

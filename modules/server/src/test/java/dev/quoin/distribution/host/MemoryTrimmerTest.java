@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Memory goes back after load, when there is little to do, and once more when pools have let go of theirs. */
+/** Tests that memory is released when load ends, and again after the pools have shrunk. */
 class MemoryTrimmerTest {
     private final Simulation simulation = new Simulation(1);
     private final AtomicReference<Duration> used = new AtomicReference<>(Duration.ZERO);

@@ -72,7 +72,7 @@ class RaftOnThreadsTest {
 
     private static void produce(ConsensusNode node, int producer) {
         for (String command : commandsOf(producer)) {
-            // Without a leader, at first, proposals are dropped; with too many waiting, refused: a client tries again.
+            // Retry like a client: proposals are dropped without a leader and rejected if the queue is full.
             boolean[] dropped = new boolean[1];
             while (!node.status().leader()
                     || !node.propose(command.getBytes(US_ASCII), Priority.NORMAL, reason -> dropped[0] = true)) {

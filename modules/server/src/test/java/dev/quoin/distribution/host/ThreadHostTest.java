@@ -36,7 +36,7 @@ class ThreadHostTest {
     }
 
     @Test
-    void runsWhatIsOfferedLazilyAheadOfWhatComesLater() throws Exception {
+    void runsLazyTasksBeforeLaterTasks() throws Exception {
         List<Integer> seen = Collections.synchronizedList(new ArrayList<>());
         CountDownLatch woken = new CountDownLatch(2);
         try (Agent agent = host.startAgent("worker", 8, () -> {})) {
@@ -52,7 +52,7 @@ class ThreadHostTest {
     }
 
     @Test
-    void refusesWhatTheInboxCannotHold() throws Exception {
+    void rejectsTasksWhenInboxIsFull() throws Exception {
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         AtomicInteger ran = new AtomicInteger();
@@ -73,7 +73,7 @@ class ThreadHostTest {
     }
 
     @Test
-    void endsABatchOnceForAllThatWaited() throws Exception {
+    void endsBatchOnceForAllQueuedTasks() throws Exception {
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         List<String> log = Collections.synchronizedList(new ArrayList<>());
@@ -126,7 +126,7 @@ class ThreadHostTest {
     }
 
     @Test
-    void whatWasAcceptedWhileItClosesIsRunAndTheRestRefused() throws Exception {
+    void runsOrRejectsEveryTaskOfferedDuringClose() throws Exception {
         for (int round = 0; round < 300; round++) {
             AtomicLong ran = new AtomicLong();
             AtomicLong accepted = new AtomicLong();

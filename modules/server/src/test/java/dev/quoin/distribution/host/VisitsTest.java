@@ -28,7 +28,7 @@ class VisitsTest {
         next.close();
     }
 
-    /** Hands tasks over until one runs on the caller's thread, and lets that one go on with something. */
+    /** Submits tasks until one runs on the caller's thread, and runs {@code during} in that task. */
     private void visit(Runnable during) {
         boolean visited = false;
         while (!visited) {
@@ -96,7 +96,7 @@ class VisitsTest {
     }
 
     @Test
-    void closingRunsWhatWasAcceptedDuringAVisit() throws Exception {
+    void closeRunsTasksAcceptedDuringVisit() throws Exception {
         visit(unblocked::join);
         AtomicInteger ran = new AtomicInteger();
         next.offer(ran::incrementAndGet);

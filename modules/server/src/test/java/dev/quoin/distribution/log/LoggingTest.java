@@ -32,7 +32,7 @@ class LoggingTest {
     }
 
     @Test
-    void aLineIsWhatEtcdWrites() throws IOException {
+    void matchesEtcdLineFormat() throws IOException {
         start(Map.of());
         LOG.atInfo()
                 .addKeyValue("count", 3)
@@ -49,7 +49,7 @@ class LoggingTest {
     }
 
     @Test
-    void whatJavaLogsIsInTheLogToo() throws IOException {
+    void includesJdkLogMessages() throws IOException {
         start(Map.of());
         System.Logger logger = new PlatformLogs().getLogger("java.part.Speaker", Object.class.getModule());
         logger.log(System.Logger.Level.WARNING, "{0} of {1}", "one", "two");
@@ -61,7 +61,7 @@ class LoggingTest {
     }
 
     @Test
-    void whateverIsLoggedTheLineIsJson() throws IOException {
+    void escapesSpecialCharactersAsJson() throws IOException {
         start(Map.of());
         String text = "quote \" backslash \\ newline \n tab \t bell \u0007 umlaut \u00fc \ud83d\ude00";
         LOG.atWarn().addKeyValue("key\n", text).log("{}", text);
@@ -79,7 +79,7 @@ class LoggingTest {
     }
 
     @Test
-    void anErrorIsToldWithItsCauses() throws IOException {
+    void logsErrorWithCauses() throws IOException {
         start(Map.of());
         Exception expired = new IllegalArgumentException("certificate has expired");
         LOG.warn("refused", new IllegalStateException("general problem", new IllegalStateException(expired)));
@@ -109,7 +109,7 @@ class LoggingTest {
     }
 
     @Test
-    void outputsThatCannotBeHadAreNamed() {
+    void reportsInvalidOutputs() {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> start(Map.of("log-outputs", "default,stdout")))
                 .withMessage("multi logoutput for \"default\" is not supported yet");
@@ -119,7 +119,7 @@ class LoggingTest {
     }
 
     @Test
-    void aFullFileGivesWayToAFreshOne() throws Exception {
+    void rotatesFullFile() throws Exception {
         start(Map.of(
                 "enable-log-rotation",
                 "true",

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a scrape sees of the meters. */
+/** Tests the scraped output of the meters. */
 class PrometheusMetersTest {
     private final PrometheusMeters meters = new PrometheusMeters(false);
 
@@ -31,7 +31,7 @@ class PrometheusMetersTest {
                 .contains("seconds_count 1\nseconds_sum 0.0015\n");
     }
 
-    /** As the client prints them that etcd is built with. */
+    /** The expected values are those of etcd's Prometheus client. */
     @ParameterizedTest
     @CsvSource({
         "1, 1",
@@ -54,7 +54,7 @@ class PrometheusMetersTest {
     }
 
     @Test
-    void boundsOfBucketsAreTooWhateverLabelsStandBeforeThem() {
+    void formatsBucketBoundsLikeGoAfterAnyLabels() {
         double[] bounds = {0.5, 1, 1048576};
         meters.histogram("sizes", "Of all.", bounds).observeNanos(0);
         meters.histogram("role_sizes", "By role.", bounds, new Label("role", "le="))
@@ -66,7 +66,7 @@ class PrometheusMetersTest {
 
     /** Alerts on slow links read round trips. */
     @Test
-    void onlyTheTimesOfCallsHaveToBeAskedFor() {
+    void onlyCallLatencyRequiresExtensiveMetrics() {
         PrometheusMeters extensive = new PrometheusMeters(true);
         for (PrometheusMeters some : List.of(meters, extensive)) {
             some.histogram("etcd_network_peer_round_trip_time_seconds", "Trips.", new double[] {1})
@@ -91,14 +91,14 @@ class PrometheusMetersTest {
     }
 
     @Test
-    void aMeterMadeAgainTakesTheFormersPlace() {
+    void reregisteredMeterReplacesPreviousOne() {
         meters.gauge("level", "Of the first.", () -> 1);
         meters.gauge("level", "Of the second.", () -> 2);
         assertThat(text(null)).contains("\nlevel 2\n");
     }
 
     @Test
-    void whoAcceptsOpenMetricsGetsIt() {
+    void servesOpenMetricsIfAccepted() {
         meters.counter("puts_total", "Puts.").increment();
         assertThat(text("application/openmetrics-text;version=1.0.0;q=0.5,text/plain"))
                 .endsWith("# EOF\n");

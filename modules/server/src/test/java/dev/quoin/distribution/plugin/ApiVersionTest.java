@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What VERSIONING.md promises to the authors of plugins. */
+/** Tests the plugin compatibility guarantee in VERSIONING.md. */
 class ApiVersionTest {
     @ParameterizedTest
     @CsvSource({"0,1,true", "0,2,true", "0,0,false", "0,3,false", "1,0,false"})

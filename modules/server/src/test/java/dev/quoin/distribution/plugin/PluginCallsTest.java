@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Libraries of a plugin look for their parts by the class loader of the thread. */
 class PluginCallsTest {
     @Test
-    void aCallHasThePluginsLoaderAndTheOneBeforeComesBack() throws Exception {
+    void setsAndRestoresContextClassLoader() throws Exception {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         try (URLClassLoader plugins = new URLClassLoader(new URL[0])) {
             assertThat(PluginCalls.in(plugins, () -> Thread.currentThread().getContextClassLoader()))
@@ -22,7 +22,7 @@ class PluginCallsTest {
     }
 
     @Test
-    void anAgentHasItWhoeverStartsIt() throws Exception {
+    void agentAlwaysUsesPluginClassLoader() throws Exception {
         try (URLClassLoader plugins = new URLClassLoader(new URL[0])) {
             CompletableFuture<ClassLoader> seen = new CompletableFuture<>();
             try (Agent agent = new PluginHost(new ThreadHost(), plugins).startAgent("plugin", 1, () -> {})) {

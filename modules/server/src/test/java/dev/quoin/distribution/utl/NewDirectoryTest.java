@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A folder appears whole or not at all. */
+/** Tests that a directory is created atomically. */
 class NewDirectoryTest {
     @TempDir
     Path folder;
@@ -24,7 +24,7 @@ class NewDirectoryTest {
     }
 
     @Test
-    void itAppearsWhenItIsFinished() throws IOException {
+    void appearsOnlyAfterFinish() throws IOException {
         Path target = folder.resolve("data");
         try (NewDirectory fresh = NewDirectory.at("--data-dir", target)) {
             Files.writeString(fresh.path().resolve("file"), "content");
@@ -36,14 +36,14 @@ class NewDirectoryTest {
     }
 
     @Test
-    void nothingStaysOfOneThatFailed() throws IOException {
+    void leavesNothingAfterFailure() throws IOException {
         try (NewDirectory fresh = NewDirectory.at("--data-dir", folder.resolve("data"))) {
             Files.writeString(fresh.path().resolve("file"), "content");
         }
         assertThat(names(folder)).isEmpty();
     }
 
-    /** As where a disk is mounted. */
+    /** The directory may be a mount point. */
     @Test
     void anEmptyFolderIsFilled() throws IOException {
         Path target = Files.createDirectories(folder.resolve("data").resolve("lost+found"))
@@ -59,7 +59,7 @@ class NewDirectoryTest {
     }
 
     @Test
-    void whatAnInterruptedRunLeftIsRemoved() throws IOException {
+    void removesLeftoversOfInterruptedRun() throws IOException {
         Path left = Files.createDirectory(folder.resolve(".data.unfinished"));
         Files.writeString(left.resolve("half"), "");
         try (NewDirectory fresh = NewDirectory.at("--data-dir", folder.resolve("data"))) {

@@ -29,7 +29,7 @@ class OutputLinesTest {
     }
 
     @Test
-    void aReaderThatHasGoneEndsItAtOnce() {
+    void stopsWhenOutputIsClosed() {
         OutputLines lines = new OutputLines(new PrintStream(new Closed(), true, StandardCharsets.UTF_8));
         int[] begun = {0};
         assertThatThrownBy(() -> {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Command lines, before a tool looks at any file. */
+/** Tests command-line parsing, before any file is read. */
 class UtlTest {
     private static String run(String line) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -46,7 +46,7 @@ class UtlTest {
                 "snapshot restore; snapshot restore requires exactly one argument",
                 "snapshot restore x --mark-compacted false --bump-revision 5; --mark-compacted required",
             })
-    void wrongLinesAreAnsweredByOneLine(String line, String message) {
+    void invalidCommandLineGivesOneLineError(String line, String message) {
         assertThatThrownBy(() -> run(line))
                 .isInstanceOf(UsageException.class)
                 .message()
