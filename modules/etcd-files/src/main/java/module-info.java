@@ -1,4 +1,4 @@
-/** Files of etcd, for whoever reads or writes them: bbolt databases and write-ahead logs. Knows nothing of a store. */
+/** Reads and writes etcd's files: bbolt databases and write-ahead logs. Independent of the store. */
 module dev.quoin.etcd.files {
     requires static org.jspecify;
     requires transitive dev.quoin.api;

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A bbolt file opened for reading. Every page is checked when it is read, so damage shows as a {@link BboltException}
- * that names the page, also in the midst of a walk; {@link #check} looks at the whole file. Nothing is locked: nobody
- * may write meanwhile.
+ * A bbolt file opened for reading. Every page is validated when it is read, so any read may throw a {@link
+ * BboltException} that names a corrupt page. {@link #check} validates the whole file. The file is not locked, and must
+ * not be written while it is open.
  */
 public final class BboltFile implements Closeable {
     private final PageFile pages;
@@ -23,30 +23,30 @@ public final class BboltFile implements Closeable {
     }
 
     /**
-     * Opens a file with something else at its end.
+     * Opens a file that has a trailer.
      *
-     * @param trailer how many bytes at the end do not belong to it
+     * @param trailer the number of trailing bytes to ignore
      */
     public static BboltFile open(Path path, int trailer) throws IOException {
         return open(path, ReadChannel.open(path), trailer);
     }
 
     /**
-     * Opens a file that is not read from its path, because it is encrypted there.
+     * Opens a database through a given file object, for example one that decrypts it.
      *
      * @param path for messages
-     * @param file its bytes; closed with what is returned
+     * @param file the content; closed with the returned object
      */
     public static BboltFile open(Path path, DiskFile file, int trailer) throws IOException {
         return new BboltFile(PageFile.open(path, file, trailer));
     }
 
-    /** The bucket that holds the others. */
+    /** Returns the root bucket. */
     public Bucket root() {
         return Bucket.root(pages);
     }
 
-    /** How many bytes the pages take that are in use or free. */
+    /** Returns the size of all used and free pages, in bytes. */
     public long size() {
         return pages.meta().pages() * pages.meta().pageSize();
     }

@@ -8,15 +8,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bbolt file written in order from its first byte, with memory for a few pages only, while rows are pulled from their
- * sources once. Used by one thread.
+ * Writes a bbolt file sequentially in one pass over the rows, with only a few pages in memory. Not thread-safe.
  *
- * <p>The first three pages name the root of every bucket and the number of pages, before any row has been seen. The
- * file is therefore laid out from bounds: each bucket gets a {@link Region} that its rows are certain to fit into, with
- * its root at a fixed place. What a region does not need is free pages, which the free list at the end names, as bbolt
- * itself leaves behind when rows are deleted; leaves of 64 KiB keep that near 3 %. The other way is to go over all rows
- * twice, once to count pages. Rows of etcd's bucket {@code key} are found one by one in the order of revisions, so the
- * second pass would double what a backup costs; the bounds need the sizes only, in any order.
+ * <p>The first three pages must name every bucket's root and the page count before any row is read. The layout is
+ * therefore computed from upper bounds: each bucket gets a {@link Region} that is certain to hold its rows, with the
+ * root at a fixed position. Unused pages go on the free list at the end of the file, as they do in bbolt after
+ * deletions. With 64 KiB leaves, about 3% of the pages are unused.
+ *
+ * <p>The alternative is an extra pass to count pages. That would double the cost of a backup, because the rows of
+ * etcd's {@code key} bucket are looked up one by one in revision order. The bounds need only sizes, in any order.
  */
 public final class BboltStream implements AutoCloseable {
     private static final long ROOT_LEAF = Format.META_PAGES;
@@ -37,7 +37,7 @@ public final class BboltStream implements AutoCloseable {
         END
     }
 
-    /** Lays a file out; nothing is read yet. */
+    /** Computes the file layout without reading any rows. */
     public BboltStream(List<? extends BucketSource> sources) {
         this.buckets = new ArrayList<>(sources);
         buckets.sort(Comparator.comparing(source -> ByteBuffer.wrap(source.name()), Bytes::compare));
@@ -57,15 +57,15 @@ public final class BboltStream implements AutoCloseable {
         this.free = new FreePages(next, mostFree);
     }
 
-    /** How many bytes the file has, known before the first row is read. */
+    /** Returns the file size in bytes, which is known before the first row is read. */
     public long size() {
         return free.end() * Format.PAGE_SIZE;
     }
 
     /**
-     * The next bytes of the file, whole pages; null at its end.
+     * Returns the next whole pages, or null at the end of the file.
      *
-     * @throws IllegalStateException when a source yields more than its bounds say, or keys that do not ascend
+     * @throws IllegalStateException if a source exceeds its bounds or its keys are not ascending
      */
     public @Nullable ByteBuffer next() {
         return switch (stage) {
@@ -100,7 +100,7 @@ public final class BboltStream implements AutoCloseable {
         return free.page();
     }
 
-    /** Both are valid; the first has the higher transaction, and so the next one goes to the second. */
+    /** Both meta pages are valid. The first has the higher transaction ID, so bbolt next overwrites the second. */
     private ByteBuffer metaPages() {
         ByteBuffer both =
                 ByteBuffer.allocate(Format.META_PAGES * Format.PAGE_SIZE).order(ByteOrder.LITTLE_ENDIAN);
@@ -120,7 +120,7 @@ public final class BboltStream implements AutoCloseable {
         return leaf.leaf(ROOT_LEAF, rootLeafPages);
     }
 
-    /** An empty bucket is an empty leaf inside its entry. */
+    /** An empty bucket is stored inline as an empty leaf. */
     private static ByteBuffer bucketValue(Region region) {
         ByteBuffer value = ByteBuffer.allocate(region.isEmpty() ? INLINE_SIZE : Format.BUCKET_HEADER)
                 .order(ByteOrder.LITTLE_ENDIAN);

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/** A bucket of a file: rows in the order of their keys, some of which may be buckets again. Any thread may read it. */
+/** A bucket: rows sorted by key, some of which may be nested buckets. Thread-safe. */
 public final class Bucket {
     private final PageFile file;
     private final long root;
@@ -44,24 +44,24 @@ public final class Bucket {
         return new Bucket(file, root, sequence, null);
     }
 
-    /** The bucket's own counter. */
+    /** Returns the bucket's sequence number. */
     public long sequence() {
         return sequence;
     }
 
-    /** Goes over the rows from the first on. */
+    /** Returns a cursor positioned before the first row. */
     public BucketCursor rows() {
         return new BucketCursor(file, this);
     }
 
-    /** The value of a key, or null where there is none or it is a bucket. */
+    /** Returns the value of a key, or null if the key is absent or names a bucket. */
     public byte @Nullable [] get(byte[] key) throws IOException {
         BucketCursor cursor = rows();
         boolean found = cursor.seek(key) && !cursor.isBucket() && cursor.key().equals(ByteBuffer.wrap(key));
         return found ? Bytes.copy(cursor.value()) : null;
     }
 
-    /** The bucket of a name in this bucket, or null. */
+    /** Returns the nested bucket with this name, or null. */
     public @Nullable Bucket bucket(byte[] name) throws IOException {
         BucketCursor cursor = rows();
         boolean found = cursor.seek(name) && cursor.isBucket() && cursor.key().equals(ByteBuffer.wrap(name));

@@ -7,9 +7,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes over a bucket's rows in order and checks the tree as it goes: what a branch says of the page below it holds, no
- * page lies below itself, and keys ascend from page to page. Keeps the pages from the root to the row. Used by one
- * thread.
+ * Iterates over a bucket's rows in key order and validates the tree: each page is within its parent's key bounds, there
+ * are no cycles, and keys ascend across pages. Holds the pages from the root to the current row. Not thread-safe.
  */
 public final class BucketCursor {
     private final PageFile file;
@@ -18,15 +17,15 @@ public final class BucketCursor {
     private final Deque<Step> path = new ArrayDeque<>();
     private boolean begun;
 
-    /** Told of each page that is entered. */
+    /** Called for each page that the cursor enters. */
     interface PageVisitor {
         void entered(Page page) throws IOException;
     }
 
-    /** A page on the way to the row, and the place in it. */
+    /** A page on the path to the current row, and the position in it. */
     private static final class Step {
         private final Page page;
-        /** Smaller than all keys below, or null for none. */
+        /** Exclusive upper bound of the keys in this subtree, or null if there is none. */
         private final @Nullable ByteBuffer below;
 
         private int at;
@@ -47,7 +46,7 @@ public final class BucketCursor {
         this.visitor = visitor;
     }
 
-    /** Moves to the next row, at first to the first one; false at the end. */
+    /** Moves to the next row, or to the first on the first call. Returns false at the end. */
     public boolean next() throws IOException {
         if (!begun) {
             begun = true;
@@ -61,7 +60,7 @@ public final class BucketCursor {
         return settle();
     }
 
-    /** Moves to the first row whose key is not smaller than a key; false when there is none. */
+    /** Moves to the first row at or after a key. Returns false if there is none. */
     public boolean seek(byte[] key) throws IOException {
         ByteBuffer wanted = ByteBuffer.wrap(key);
         path.clear();
@@ -97,7 +96,7 @@ public final class BucketCursor {
         return -low - 1;
     }
 
-    /** Goes on to a page that has a row at or behind the present place. */
+    /** Advances to the first row at or after the current position. */
     private boolean settle() throws IOException {
         while (!path.isEmpty() && path.getLast().at >= path.getLast().page.count()) {
             path.removeLast();
@@ -174,13 +173,13 @@ public final class BucketCursor {
         return step.page.value(step.at);
     }
 
-    /** Whether the row is a bucket. */
+    /** Returns true if the row is a nested bucket. */
     public boolean isBucket() {
         Step step = row();
         return step.page.isBucket(step.at);
     }
 
-    /** The bucket that the row is. */
+    /** Returns the current row as a bucket. */
     public Bucket bucket() throws BboltException {
         return Bucket.of(file, row().page.id(), value());
     }

@@ -5,7 +5,7 @@ public interface BucketSource {
     /** Its name, not empty. */
     byte[] name();
 
-    /** Bounds of what {@link #open} will yield; the rows may turn out less, never more. */
+    /** Returns upper bounds for the rows that {@link #open} yields. */
     Size size();
 
     /** Opens the rows; called once. */
@@ -22,7 +22,7 @@ public interface BucketSource {
         /** No rows. */
         public static final Size EMPTY = new Size(0, 0, 1);
 
-        /** What the elements of leaves take: keys, values and an entry in the table for each row. */
+        /** Returns the bytes needed in leaves: keys, values and one element header per row. */
         long elementBytes() {
             return bytes + rows * Format.ELEMENT;
         }

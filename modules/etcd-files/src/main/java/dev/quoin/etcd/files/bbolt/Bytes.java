@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 final class Bytes {
     private Bytes() {}
 
-    /** Compares what remains of two buffers as unsigned bytes, shorter first. */
+    /** Compares the remaining bytes of two buffers in unsigned lexicographic order. */
     static int compare(ByteBuffer a, ByteBuffer b) {
         int i = a.mismatch(b);
         if (i < 0) {
@@ -17,7 +17,7 @@ final class Bytes {
                 : Integer.compare(a.remaining(), b.remaining());
     }
 
-    /** A copy of what remains in a buffer, whose position stays. */
+    /** Copies the remaining bytes of a buffer without changing its position. */
     static byte[] copy(ByteBuffer source) {
         byte[] copy = new byte[source.remaining()];
         source.get(source.position(), copy);

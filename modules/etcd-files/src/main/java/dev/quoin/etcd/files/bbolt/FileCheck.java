@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.BitSet;
 
 /**
- * Checks a whole file: all its trees are sound, and each page belongs to one of them, or to the free list, or is free,
- * and to no two of these. Keeps a bit for each page. A file without a free list has no pages that are lost.
+ * Validates a whole file: every tree is valid, and each page is in exactly one tree, holds the free list, or is free.
+ * Uses bit sets over the pages. If the file has no free list, unreferenced pages count as free.
  */
 final class FileCheck {
     private final PageFile file;

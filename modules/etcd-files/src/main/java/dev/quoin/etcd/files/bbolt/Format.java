@@ -1,11 +1,11 @@
 package dev.quoin.etcd.files.bbolt;
 
-/** The numbers of the format. All integers in a file are little-endian. */
+/** Constants of the bbolt format. All integers in a file are little-endian. */
 final class Format {
     static final int MAGIC = 0xED0CDAED;
     static final int VERSION = 2;
 
-    /** The page size that is written; what is read says its own. */
+    /** The page size for writing. A file that is read declares its own. */
     static final int PAGE_SIZE = 4096;
 
     static final int MIN_PAGE_SIZE = 1024;
@@ -13,7 +13,7 @@ final class Format {
 
     /** Id (8), flags (2), count (2), overflow (4). */
     static final int PAGE_HEADER = 16;
-    /** Before each key of a branch: offset, key size, child. Of a leaf: flags, offset, key size, value size. */
+    /** Size of an element header. Branch: offset, key size, child. Leaf: flags, offset, key size, value size. */
     static final int ELEMENT = 16;
     /** The value of a bucket's entry begins with root (8) and sequence (8). */
     static final int BUCKET_HEADER = 16;
@@ -29,12 +29,12 @@ final class Format {
     /** The flag of a leaf element whose value is a bucket. */
     static final int BUCKET = 0x01;
 
-    /** In place of the free list's page: there is none, and whoever writes has to find the free pages by a walk. */
+    /** The free list page ID if there is no free list. A writer must then walk the trees to find free pages. */
     static final long NO_FREELIST = -1L;
-    /** A free list with so many ids or more has their number in its first eight bytes. */
+    /** A free list with at least this many IDs stores the count in its first 8 bytes. */
     static final int MANY = 0xFFFF;
 
-    /** Deeper trees than this are damage: bbolt's have two entries to a page at least. */
+    /** A deeper tree is corrupt, because bbolt's pages have at least two entries. */
     static final int MAX_DEPTH = 64;
 
     private Format() {}

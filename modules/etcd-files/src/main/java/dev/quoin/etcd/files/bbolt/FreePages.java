@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The pages between trees and their roots, and the page that lists them. */
+/** The unused pages between each tree and its root, and the free list that records them. */
 final class FreePages {
     private final long start;
     private final long pages;
@@ -13,8 +13,10 @@ final class FreePages {
     private record Run(long first, long count) {}
 
     /**
-     * @param start where the list's page stands
-     * @param most how many pages it may have to list
+     * Reserves space for the free list.
+     *
+     * @param start the first page of the list
+     * @param most the maximum number of free pages
      */
     FreePages(long start, long most) {
         this.start = start;
@@ -29,7 +31,7 @@ final class FreePages {
         runs.add(new Run(first, count));
     }
 
-    /** The page behind the list. */
+    /** Returns the first page after the list. */
     long end() {
         return start + pages;
     }

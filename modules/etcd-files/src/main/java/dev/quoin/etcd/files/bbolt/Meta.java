@@ -4,24 +4,24 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a meta page, which says where everything else is.
+ * The content of a meta page.
  *
- * @param pageSize of the whole file
+ * @param pageSize the file's page size
  * @param root the page of the root bucket
- * @param sequence the root bucket's counter
+ * @param sequence the root bucket's sequence number
  * @param freelist the page of the free list, or {@link Format#NO_FREELIST}
- * @param pages how many pages are in use or free; ids are below it
- * @param txid the transaction that wrote it; of the two meta pages the one with the higher id counts
+ * @param pages the number of used and free pages; all page IDs are lower
+ * @param txid the transaction that wrote it; the meta page with the higher ID is current
  */
 record Meta(int pageSize, long root, long sequence, long freelist, long pages, long txid) {
     private static final int CHECKSUM_AT = Format.META_SIZE - Long.BYTES;
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
-    /** What was found where a meta page ought to be: a meta page, or the reason why it is none. */
+    /** The result of parsing a meta page: its content, or the reason that it is invalid. */
     record Found(@Nullable Meta meta, String problem) {}
 
-    /** Reads the content of a meta page, which begins behind the page header. */
+    /** Reads the content of a meta page, which follows the page header. */
     static Found read(ByteBuffer body) {
         if (body.remaining() < Format.META_SIZE) {
             return new Found(null, "the file ends in it");
@@ -65,7 +65,7 @@ record Meta(int pageSize, long root, long sequence, long freelist, long pages, l
         target.putLong(checksum(target, at));
     }
 
-    /** FNV-1a over all before the checksum itself. */
+    /** Computes FNV-1a over the bytes that precede the checksum. */
     private static long checksum(ByteBuffer body, int from) {
         long hash = FNV_OFFSET;
         for (int i = 0; i < CHECKSUM_AT; i++) {

@@ -7,9 +7,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the meta page that counts. Transactions write the two in turn, so one of them may be half-written; then the
- * other one counts. Where the first is unreadable the page size is unknown, and the second is looked for at every
- * possible place.
+ * Selects the current meta page. Transactions write the two alternately, so if one is torn, the other is used. If the
+ * first is invalid, the page size is unknown, and the second is searched for with every possible page size.
  */
 final class MetaChoice {
     private MetaChoice() {}

@@ -3,8 +3,8 @@ package dev.quoin.etcd.files.bbolt;
 import java.nio.ByteBuffer;
 
 /**
- * A page in memory that has passed its checks, with the pages that it flows over into: a branch, a leaf, or a free
- * list. Positions of keys and values lie inside it, and its keys ascend.
+ * A validated branch, leaf or free list page, including its overflow pages. All keys and values are within its bounds,
+ * and its keys ascend.
  */
 final class Page {
     private final long id;
@@ -13,7 +13,11 @@ final class Page {
     private final long overflow;
     private final ByteBuffer bytes;
 
-    /** @param bytes from the page header on, little-endian */
+    /**
+     * Wraps a page.
+     *
+     * @param bytes the little-endian content, starting at the page header
+     */
     Page(long id, int flags, int count, long overflow, ByteBuffer bytes) {
         this.id = id;
         this.flags = flags;
@@ -38,7 +42,7 @@ final class Page {
         return count;
     }
 
-    /** How many pages follow that belong to it. */
+    /** Returns the number of overflow pages. */
     long overflow() {
         return overflow;
     }
@@ -57,17 +61,17 @@ final class Page {
         return slice(keyFrom(i) + keySize(i), valueSize(i));
     }
 
-    /** Whether the value of a leaf's element is a bucket. */
+    /** Returns true if a leaf element's value is a bucket. */
     boolean isBucket(int i) {
         return isLeaf() && (bytes.getInt(element(i)) & Format.BUCKET) != 0;
     }
 
-    /** The page below an element of a branch. */
+    /** Returns the child page of a branch element. */
     long child(int i) {
         return bytes.getLong(element(i) + 8);
     }
 
-    /** The number of eight bytes at a place of the body, for free lists. */
+    /** Returns the 8-byte number at an index of the page body, for free lists. */
     long number(int i) {
         return bytes.getLong(Format.PAGE_HEADER + i * Long.BYTES);
     }

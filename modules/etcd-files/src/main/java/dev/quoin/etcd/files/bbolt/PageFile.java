@@ -8,8 +8,8 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 
 /**
- * A file as a row of pages. Chooses the valid meta page that is newer, and reads one page at a time with positional
- * reads: the file may be larger than the heap, and a mapping would count as resident memory. Any thread may read.
+ * A file as a sequence of pages, described by the newer valid meta page. It uses positional reads, because the file may
+ * exceed the heap and a mapping would count as resident memory. Thread-safe.
  */
 final class PageFile implements Closeable {
     private final Path path;
@@ -28,8 +28,8 @@ final class PageFile implements Closeable {
      * Opens a file.
      *
      * @param path for messages
-     * @param file its bytes; closed with what is returned
-     * @param trailer how many bytes at the end do not belong to it
+     * @param file the content; closed with the returned object
+     * @param trailer the number of trailing bytes to ignore
      */
     static PageFile open(Path path, DiskFile file, int trailer) throws IOException {
         try {
@@ -66,7 +66,7 @@ final class PageFile implements Closeable {
         return meta;
     }
 
-    /** Checks that a page can be where it is said to be. */
+    /** Checks that a page ID is in range. */
     void requireInside(long id, String whose) throws BboltException {
         if (id < Format.META_PAGES || id >= meta.pages()) {
             throw new BboltException(
@@ -76,7 +76,7 @@ final class PageFile implements Closeable {
         }
     }
 
-    /** Reads and checks the page with an id that has been checked. */
+    /** Reads and validates a page. The caller must have checked the ID. */
     Page page(long id) throws IOException {
         return PageReader.read(this, id);
     }

@@ -6,9 +6,9 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 
 /**
- * Reads a page and checks it: its id is its place, its kind is known, what it flows over into lies in the file, every
- * key and value lies inside it, and the keys ascend. Reads the table of elements first, so that only bytes that
- * elements name are held.
+ * Reads a page and validates that its ID matches its position, its type is known, its overflow pages are in the file,
+ * its keys and values are in bounds, and its keys ascend. The element table is read first, so that only referenced
+ * bytes are loaded.
  */
 final class PageReader {
     private static final int MAX_BYTES = 1 << 30;
@@ -19,8 +19,10 @@ final class PageReader {
     private final long room;
 
     /**
-     * @param head begins with the page header and is long enough for it
-     * @param room how many bytes the page has with what it flows over into
+     * Creates a reader.
+     *
+     * @param head at least the page header
+     * @param room the size of the page and its overflow pages, in bytes
      */
     private PageReader(Path path, long id, ByteBuffer head, long room) {
         this.path = path;
@@ -55,7 +57,7 @@ final class PageReader {
         return new PageReader(file.path(), id, all, reader.room).page(overflow);
     }
 
-    /** Reads the page inside an inline bucket, whose id is 0 and which flows over into nothing. */
+    /** Reads the page of an inline bucket, which has ID 0 and no overflow. */
     static Page inline(Path path, long holder, ByteBuffer bytes) throws BboltException {
         ByteBuffer page = bytes.order(ByteOrder.LITTLE_ENDIAN);
         if (page.limit() < Format.PAGE_HEADER || page.getShort(8) != Format.LEAF) {
@@ -75,7 +77,7 @@ final class PageReader {
         return Short.toUnsignedInt(head.getShort(10));
     }
 
-    /** How many bytes hold the header and the table of elements. */
+    /** Returns the size of the header and the element table, in bytes. */
     private int tableSize() throws BboltException {
         int size = switch (flags()) {
             case Format.LEAF, Format.BRANCH -> Format.PAGE_HEADER + count() * Format.ELEMENT;
@@ -93,7 +95,7 @@ final class PageReader {
         return size;
     }
 
-    /** Where the last key or value ends. */
+    /** Returns the end offset of the last key or value. */
     private int dataEnd() throws BboltException {
         if (flags() == Format.FREELIST) {
             return freelistEnd();

@@ -4,10 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/**
- * Gathers the elements of a branch or a leaf and writes its page. Used again and again; what it holds is bounded by the
- * page.
- */
+/** Collects the elements of a branch or leaf and encodes its page. Reusable; it holds one page at a time. */
 final class PageWriter {
     private byte[] data = new byte[1 << 13];
     private int dataSize;
@@ -52,7 +49,7 @@ final class PageWriter {
         return count;
     }
 
-    /** What the elements take, without the page header. */
+    /** Returns the size of the elements, without the page header. */
     int size() {
         return dataSize + count * Format.ELEMENT;
     }
@@ -69,12 +66,12 @@ final class PageWriter {
                 .slice();
     }
 
-    /** Writes a leaf into as many pages, and begins the next. */
+    /** Encodes a leaf of the given number of pages and resets this writer. */
     ByteBuffer leaf(long id, long pages) {
         return write(id, Format.LEAF, pages);
     }
 
-    /** Writes a branch into as many pages, and begins the next. */
+    /** Encodes a branch of the given number of pages and resets this writer. */
     ByteBuffer branch(long id, long pages) {
         return write(id, Format.BRANCH, pages);
     }
@@ -101,7 +98,7 @@ final class PageWriter {
         return page.clear();
     }
 
-    /** A page with its header, at whose body it stands. */
+    /** Allocates a page, writes its header and returns it positioned at the body. */
     static ByteBuffer header(long id, int flags, int count, long pages) {
         ByteBuffer page =
                 ByteBuffer.allocate(Math.toIntExact(pages * Format.PAGE_SIZE)).order(ByteOrder.LITTLE_ENDIAN);

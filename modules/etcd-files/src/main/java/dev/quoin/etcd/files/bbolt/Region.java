@@ -1,17 +1,17 @@
 package dev.quoin.etcd.files.bbolt;
 
 /**
- * The pages that a bucket gets, laid out from the bounds of its rows alone. A small bucket is one leaf. A large one is
- * a tree whose root stands at the end of the region, because what lies before may turn out shorter; the pages between
- * are free.
+ * The pages reserved for a bucket, computed from the bounds of its rows. A small bucket is a single leaf. A large
+ * bucket is a tree whose root is at the end of the region, because the other nodes may need less space than reserved;
+ * the gap becomes free pages.
  *
  * @param start the first page
- * @param pages how many there are
- * @param branchKeys how many entries a branch has at most; 0 where the bucket is one leaf, or has no pages
- * @param branchPages how many pages a branch takes
+ * @param pages the number of pages
+ * @param branchKeys the maximum number of entries in a branch; 0 if the bucket is a single leaf or empty
+ * @param branchPages the number of pages per branch
  */
 record Region(long start, long pages, int branchKeys, int branchPages) {
-    /** A leaf ends with the row that brings its elements to this many bytes: the more, the less is lost to rounding. */
+    /** A leaf is complete once its elements reach this size. Larger leaves lose less space to rounding. */
     static final int LEAF_BYTES = 1 << 16;
 
     private static final int SMALLEST_BRANCH = 2;
@@ -35,7 +35,7 @@ record Region(long start, long pages, int branchKeys, int branchPages) {
         return new Region(start, leafPages + branches(leaves, keys) * branchPages, keys, branchPages);
     }
 
-    /** The largest number of branches above leaves, the root among them. */
+    /** Returns the maximum number of branches, including the root, for this many leaves. */
     private static long branches(long leaves, int keys) {
         long all = 0;
         long level = leaves;
@@ -46,7 +46,7 @@ record Region(long start, long pages, int branchKeys, int branchPages) {
         return all;
     }
 
-    /** How many pages hold so many bytes. */
+    /** Returns the number of pages needed for this many bytes. */
     static long pagesFor(long bytes) {
         return Math.ceilDiv(bytes, Format.PAGE_SIZE);
     }
@@ -64,7 +64,7 @@ record Region(long start, long pages, int branchKeys, int branchPages) {
         return isTree() ? end() - branchPages : start;
     }
 
-    /** The page behind the last. */
+    /** Returns the first page after the region. */
     long end() {
         return start + pages;
     }

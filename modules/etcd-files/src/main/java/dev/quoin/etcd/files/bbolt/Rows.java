@@ -2,9 +2,9 @@ package dev.quoin.etcd.files.bbolt;
 
 import java.nio.ByteBuffer;
 
-/** Rows in ascending order of their keys, on their way into a file. Used by one thread. */
+/** Rows to be written, in ascending key order. Used by one thread. */
 public interface Rows extends AutoCloseable {
-    /** Moves to the next row, at first to the first one; false at the end. */
+    /** Moves to the next row, or to the first on the first call. Returns false at the end. */
     boolean next();
 
     /** The row's key, not empty; valid until the next move. */

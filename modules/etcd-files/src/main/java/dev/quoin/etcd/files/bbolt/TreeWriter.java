@@ -9,8 +9,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the pages of one bucket's region in order, while rows come: leaves, and a branch as soon as it is full. Holds
- * one leaf and one branch of each level.
+ * Writes one bucket's region sequentially as rows arrive, emitting each leaf and branch when it is full. Holds one
+ * leaf, and one branch per level.
  */
 final class TreeWriter {
     private static final int ZERO_PAGES = 16;
@@ -106,7 +106,7 @@ final class TreeWriter {
         return leaf.leaf(region.start(), region.pages());
     }
 
-    /** Writes a leaf or branch, and enters it into the branch above, which is written when it is full. */
+    /** Writes a leaf or branch and adds it to its parent, which is written first if it is full. */
     private void write(PageWriter page, int level, long pages) {
         if (nextPage + pages > region.root()) {
             throw tooMuch();

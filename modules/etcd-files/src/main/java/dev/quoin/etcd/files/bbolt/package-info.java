@@ -1,6 +1,6 @@
 /**
- * The file format of bbolt, read and written: pages, B+ trees, buckets. Knows nothing of what Quoin or etcd keep in
- * such a file. {@code docs/formats.md} describes every byte.
+ * Reads and writes bbolt's file format: pages, B+ trees and buckets. Independent of the data that Quoin or etcd store
+ * in it. {@code docs/formats.md} describes the format.
  */
 @NullMarked
 package dev.quoin.etcd.files.bbolt;

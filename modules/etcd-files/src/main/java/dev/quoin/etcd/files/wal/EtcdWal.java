@@ -19,8 +19,8 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write-ahead log of a stopped etcd. Opening walks through all of it and keeps whose it is and where it stands;
- * entries are read again when they are wanted.
+ * The write-ahead log of a stopped etcd member. Opening scans the whole log and keeps its metadata, hard state and
+ * extent. Entries are read again on demand.
  */
 public final class EtcdWal {
     private final Path folder;
@@ -95,12 +95,14 @@ public final class EtcdWal {
         return state;
     }
 
-    /** The index of the last entry, or of the state that the log goes on from; 0 where neither is there. */
+    /**
+     * Returns the index of the last entry, or of the snapshot that the log continues from, or 0 if there is neither.
+     */
     public long lastIndex() {
         return extent.last();
     }
 
-    /** The newest state apart from the log that is not newer than what is committed; null for none. */
+    /** Returns the newest snapshot at or below the commit index, or null. */
     public @Nullable Snapshot newestSnapshot() {
         return snapshots.stream()
                 .filter(snapshot -> snapshot.getIndex() <= state.getCommit())
@@ -108,7 +110,7 @@ public final class EtcdWal {
                 .orElse(null);
     }
 
-    /** The term of an entry, or of a snapshot at it; 0 where neither is there. */
+    /** Returns the term of the entry or snapshot at an index, or 0 if there is neither. */
     public long term(long index) {
         long logged = extent.term(index);
         return logged > 0
@@ -120,14 +122,14 @@ public final class EtcdWal {
                         .orElse(0);
     }
 
-    /** What was left out at the end because it was not written whole, as one line; null for nothing. */
+    /** Returns a one-line description of the torn record that was skipped at the end, or null. */
     public @Nullable String torn() {
         return torn;
     }
 
     /**
-     * Reads the entries behind an index, in the order in which they were written: a later one may override earlier
-     * ones. Omits entries that a received snapshot or an entry at or below the index has discarded.
+     * Reads the entries after an index, in the order in which they were written: a later one may override earlier ones.
+     * Omits entries that a received snapshot or an entry at or below the index has discarded.
      */
     public Entries entriesAfter(long index) {
         return new Entries(new WalReader(files), index, extent.discarded(index));

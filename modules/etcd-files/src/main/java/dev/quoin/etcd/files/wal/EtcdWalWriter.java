@@ -25,7 +25,7 @@ public final class EtcdWalWriter implements Closeable {
     private final OutputStream out;
     private final ChainedCrc crc = new ChainedCrc();
 
-    /** Begins a log in an empty folder. */
+    /** Creates a log in an empty directory. */
     public EtcdWalWriter(Path folder, Metadata owner) throws IOException {
         file = new FileOutputStream(folder.resolve(FIRST_FILE).toFile());
         out = new BufferedOutputStream(file, BUFFER);
@@ -34,7 +34,7 @@ public final class EtcdWalWriter implements Closeable {
         write(WalFormat.SNAPSHOT, Snapshot.newBuilder().setIndex(0).setTerm(0).build());
     }
 
-    /** Says that there is a state apart from the log; only entries behind it need to follow. */
+    /** Records a snapshot. Only entries after it need to be written. */
     public void snapshot(Snapshot snapshot) throws IOException {
         write(WalFormat.SNAPSHOT, snapshot);
     }
@@ -44,7 +44,7 @@ public final class EtcdWalWriter implements Closeable {
         write(WalFormat.ENTRY, entry);
     }
 
-    /** Says where the log stands. */
+    /** Records the hard state. */
     public void state(HardState state) throws IOException {
         write(WalFormat.STATE, state);
     }

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log holds in the end: up to which index, and of which terms. Told of all records in order. A member that takes
- * over the state of another gives up the entries that it has and goes on behind that state; so does a log that was
- * written for a state from elsewhere.
+ * Tracks the last index and the terms of a log while its records are replayed in order. A member that installs a
+ * snapshot discards its entries and continues after the snapshot, and so does a log that was created for restored
+ * state.
  */
 final class LogExtent {
     /** Entries of one term, from an index on. */
@@ -27,7 +27,7 @@ final class LogExtent {
     private long seen;
     private long givenUp;
 
-    /** A state that the log does not lead to. It counts once the log goes on from it. */
+    /** A snapshot that does not match the log. It takes effect once the log continues from it. */
     private @Nullable Snapshot received;
 
     void entry(Entry entry) {
@@ -66,7 +66,7 @@ final class LogExtent {
         }
     }
 
-    /** Whether the member made the state itself, from entries that it still has or had once. */
+    /** Returns true if the member created the snapshot from its own current or compacted entries. */
     private boolean leadsTo(Snapshot snapshot) {
         long index = snapshot.getIndex();
         return !runs.isEmpty()
@@ -81,12 +81,12 @@ final class LogExtent {
         received = null;
     }
 
-    /** The index of the last entry, or of the state that the log begins with. */
+    /** Returns the index of the last entry, or of the snapshot that the log starts from. */
     long last() {
         return last;
     }
 
-    /** The term of an entry, or of the state that the log begins with; 0 where neither is there. */
+    /** Returns the term of an entry or of the initial snapshot, or 0 if the index has neither. */
     long term(long index) {
         long term = 0;
         if (index <= last) {

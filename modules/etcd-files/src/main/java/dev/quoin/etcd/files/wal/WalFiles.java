@@ -14,13 +14,13 @@ final class WalFiles {
 
     private WalFiles() {}
 
-    /** A file, and its place in the row. */
+    /** A WAL file and its sequence number. */
     record WalFile(Path path, long sequence) {}
 
     /**
-     * The files in order; etcd removes the oldest ones in time.
+     * Lists the files in order. etcd may have purged the oldest ones.
      *
-     * @throws WalException when there are none, or one is missing between two others
+     * @throws WalException if there are no files or the sequence has a gap
      */
     static List<WalFile> in(Path folder) throws IOException {
         List<WalFile> files;

@@ -1,6 +1,6 @@
 package dev.quoin.etcd.files.wal;
 
-/** The numbers of the format. */
+/** Constants of etcd's WAL format. */
 final class WalFormat {
     static final int METADATA = 1;
     static final int ENTRY = 2;
@@ -9,8 +9,8 @@ final class WalFormat {
     static final int SNAPSHOT = 5;
 
     /**
-     * In front of each record: its size in the lower seven bytes, in the highest 0x80 and how many bytes of padding
-     * follow.
+     * Size of the frame before each record. The lower 7 bytes hold the record's size. If the record is padded, the top
+     * byte holds 0x80 plus the padding length.
      */
     static final int FRAME = Long.BYTES;
 
@@ -18,7 +18,7 @@ final class WalFormat {
     static final int PADDED = 0x80;
     static final int ALIGNMENT = 8;
 
-    /** What a disk is assumed to write as a whole or not at all. */
+    /** The unit that a disk is assumed to write atomically. */
     static final int SECTOR = 512;
 
     /** A record larger than this cannot be genuine. */

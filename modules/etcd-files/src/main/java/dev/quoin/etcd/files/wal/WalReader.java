@@ -14,9 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the records of a log in order, file after file, and checks the chain of their checksums. A last record that a
- * crash has cut short ends the log, by the rule with which etcd repairs one; all other damage is an error. Changes
- * nothing.
+ * Reads the records of all WAL files in order and verifies the checksum chain. A torn last record ends the log,
+ * following etcd's repair rule; any other corruption is an error. Never modifies the files.
  */
 final class WalReader implements Closeable {
     private static final int BUFFER = 1 << 16;
@@ -27,7 +26,7 @@ final class WalReader implements Closeable {
     private @Nullable DataInputStream in;
     private long size;
     private long offset;
-    /** Where the record at hand begins. */
+    /** Offset of the current record. */
     private long recordAt;
 
     private boolean newest;
@@ -38,13 +37,13 @@ final class WalReader implements Closeable {
         this.files = files.iterator();
     }
 
-    /** What was cut off at the end, or null. */
+    /** Returns a description of the torn last record, or null. */
     @Nullable
     String torn() {
         return torn;
     }
 
-    /** The next record that is no link between files; null at the end. */
+    /** Returns the next record, skipping the CRC records that link files, or null at the end. */
     @Nullable
     Record next() throws IOException {
         while (!ended) {
@@ -88,7 +87,7 @@ final class WalReader implements Closeable {
         crc.value(record.getCrc());
     }
 
-    /** The record at hand, null where the file has no more. */
+    /** Reads one record. Returns null at the end of the file. */
     private @Nullable Record read(DataInputStream file) throws IOException {
         recordAt = offset;
         if (size - offset == 0) {

@@ -18,13 +18,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that are written are read again, and are sound, whatever their buckets hold. */
+/** Tests that written files are valid and read back correctly, for any bucket content. */
 class BboltStreamTest {
     @TempDir
     Path folder;
 
     @Test
-    void randomBucketsComeBack() throws IOException {
+    void roundTripsRandomBuckets() throws IOException {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
             List<TestBucket> buckets = buckets(random);
@@ -118,7 +118,7 @@ class BboltStreamTest {
     }
 
     @Test
-    void moreThanTheBoundsSayIsRefused() {
+    void rejectsRowsBeyondBounds() {
         TestBucket bucket = TestBucket.named("key");
         for (int i = 0; i < 5000; i++) {
             bucket.rows().put(ByteBuffer.allocate(17).putInt(i).array(), new byte[300]);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each kind of damage is told in one line that names the file, the page, and what was expected there. */
+/** Tests that each kind of corruption gives a one-line error with the file, the page and the expected content. */
 class DamageTest {
     private static final int PAGE = Format.PAGE_SIZE;
     private static final int FIRST_LEAF = 3;
@@ -45,7 +45,7 @@ class DamageTest {
 
     private static long rootOf(byte[] bytes) {
         ByteBuffer page = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        // The second entry of the root leaf, behind "empty", is the bucket "key".
+        // The second entry of the root leaf, after "empty", is the bucket "key".
         int element = 2 * PAGE + Format.PAGE_HEADER + Format.ELEMENT;
         return page.getLong(element + page.getInt(element + 4) + page.getInt(element + 8));
     }
@@ -72,7 +72,7 @@ class DamageTest {
     }
 
     @Test
-    void oneBrokenMetaPageIsNoHarm() throws IOException {
+    void toleratesOneCorruptMetaPage() throws IOException {
         for (int meta = 0; meta < 2; meta++) {
             byte[] copy = sound.clone();
             Arrays.fill(copy, meta * PAGE, (meta + 1) * PAGE, (byte) 0x55);
@@ -102,9 +102,9 @@ class DamageTest {
         bytes.putInt(PAGE + Format.PAGE_HEADER + at, value);
     }
 
-    /** Values that the checksum covers: with a new checksum they are looked at. */
+    /** These fields are validated only if the checksum matches, so the test recomputes it. */
     @Test
-    void metaPagesWithSoundChecksums() throws IOException {
+    void detectsInvalidMetaFieldsWithValidChecksum() throws IOException {
         meta(new Meta(PAGE, 99_999, 0, Format.NO_FREELIST, pages(), 9), "the meta page's root is page 99999");
         meta(new Meta(PAGE, 2, 0, 99_999, pages(), 9), "the meta page's free list is page 99999");
         meta(new Meta(PAGE, 2, 0, Format.NO_FREELIST, 99_999, 9), "the meta page speaks of 99999 pages");
@@ -122,7 +122,7 @@ class DamageTest {
     }
 
     @Test
-    void pageHeaders() throws IOException {
+    void detectsCorruptPageHeaders() throws IOException {
         damaged(bytes -> bytes.putLong(FIRST_LEAF * PAGE, 77), "page 3", "says that it is page 77, expected 3");
         damaged(bytes -> bytes.putShort(FIRST_LEAF * PAGE + 8, (short) 7), "page 3", "flags are 0x7, expected");
         damaged(bytes -> bytes.putShort(FIRST_LEAF * PAGE + 8, (short) 0x10), "page 3", "free list");
@@ -166,7 +166,7 @@ class DamageTest {
     }
 
     @Test
-    void bucketsAndTheFreeList() throws IOException {
+    void detectsCorruptBucketsAndFreeList() throws IOException {
         int entry = 2 * PAGE + Format.PAGE_HEADER + Format.ELEMENT;
         ByteBuffer view = ByteBuffer.wrap(sound).order(ByteOrder.LITTLE_ENDIAN);
         int root = entry + view.getInt(entry + 4) + view.getInt(entry + 8);
@@ -192,12 +192,9 @@ class DamageTest {
                 "lists 1152921504606846976 free pages");
     }
 
-    /**
-     * Whatever byte changes: an error of one line, or the file as good as before; never anything else, and never an
-     * endless walk.
-     */
+    /** Any changed byte must cause a one-line error or be harmless. It must never cause an endless walk. */
     @Test
-    void randomBytes() throws IOException {
+    void handlesRandomBitFlips() throws IOException {
         Random random = new Random(7);
         for (int round = 0; round < 1000; round++) {
             byte[] copy = sound.clone();

@@ -16,16 +16,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * bbolt itself, inside etcdutl, checks files that are written here, and writes files that are read here. Skipped
- * without etcdutl.
- */
+/** Tests interoperability with the real bbolt in etcdutl, in both directions. Skipped without etcdutl. */
 class RealBboltTest {
     @TempDir
     Path folder;
 
     @Test
-    void bboltFindsAFileSound() throws Exception {
+    void bboltAcceptsWrittenFiles() throws Exception {
         Path etcdutl = etcdutl();
         for (int rows : new int[] {0, 1, 300, 5000, 60_000}) {
             Path file = folder.resolve("written-" + rows);
@@ -38,7 +35,7 @@ class RealBboltTest {
 
     /** etcdutl opens the copy for writing, changes it, and compacts it into a file of its own. */
     @Test
-    void bboltWritesOnAndItsFilesAreRead() throws Exception {
+    void readsFilesModifiedByBbolt() throws Exception {
         Path etcdutl = etcdutl();
         Path written = folder.resolve("written");
         TestBucket rows = revisions(20_000);

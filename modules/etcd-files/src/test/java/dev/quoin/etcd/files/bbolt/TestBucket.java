@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A bucket in memory, to be written and to be compared with what is read. */
+/** An in-memory bucket to write and to compare with the result of reading. */
 record TestBucket(String text, TreeMap<byte[], byte[]> rows, Size size) implements BucketSource {
     static TestBucket named(String name) {
         return new TestBucket(name, new TreeMap<>(Arrays::compareUnsigned), Size.EMPTY);
     }
 
-    /** The same with bounds that are the rows' own, or too high by some bytes. */
+    /** Returns a copy whose bounds exceed the actual rows by the given amounts. */
     TestBucket bounded(long spareRows, long spareBytes) {
         long bytes = rows.entrySet().stream()
                 .mapToLong(row -> row.getKey().length + row.getValue().length)

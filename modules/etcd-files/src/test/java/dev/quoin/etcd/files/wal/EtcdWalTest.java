@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log that is written is read again; a torn end is left out as etcd leaves it out, and all other damage is told. */
+/** Tests that a written log reads back, a torn tail is skipped as in etcd, and other corruption is reported. */
 class EtcdWalTest {
     private static final String NAME = "0000000000000000-0000000000000000.wal";
     private static final int ENTRIES = 30;
@@ -74,7 +74,7 @@ class EtcdWalTest {
     }
 
     @Test
-    void whatIsWrittenIsRead() throws IOException {
+    void roundTripsLog() throws IOException {
         EtcdWal log = EtcdWal.open(folder);
         assertThat(log.owner().getNodeID()).isEqualTo(0xA1);
         assertThat(log.owner().getClusterID()).isEqualTo(0xB2);
@@ -91,7 +91,7 @@ class EtcdWalTest {
     }
 
     @Test
-    void aTornEndIsLeftOut() throws IOException {
+    void skipsTornTail() throws IOException {
         byte[] whole = Files.readAllBytes(file);
         for (int cut = 1; cut < LAST_SIZE; cut += 97) {
             Files.write(file, Arrays.copyOf(whole, whole.length - cut));
@@ -107,7 +107,7 @@ class EtcdWalTest {
     }
 
     @Test
-    void spaceBehindTheEndIsNoDamage() throws IOException {
+    void toleratesPreallocatedSpace() throws IOException {
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length + (1 << 20)));
         EtcdWal log = EtcdWal.open(folder);
@@ -116,7 +116,7 @@ class EtcdWalTest {
     }
 
     @Test
-    void damageIsTold() throws IOException {
+    void reportsCorruption() throws IOException {
         byte[] whole = Files.readAllBytes(file);
         for (int at = 100; at < whole.length - LAST_SIZE; at += 131) {
             byte[] copy = whole.clone();
@@ -125,7 +125,7 @@ class EtcdWalTest {
             int changed = at;
             assertThatThrownBy(() -> {
                         EtcdWal log = EtcdWal.open(folder);
-                        // A size that grew beyond the file looks like the torn end of it.
+                        // A corrupt size that points past the end of the file looks like a torn tail.
                         assertThat(log.torn()).as("byte %d", changed).isNotNull();
                         throw new WalException(file, 0, "torn, expected");
                     })
@@ -149,7 +149,7 @@ class EtcdWalTest {
 
     /** The chain of checksums goes from file to file. */
     @Test
-    void aFileOfAnotherLogDoesNotFit() throws IOException {
+    void rejectsFileOfAnotherLog() throws IOException {
         Files.copy(file, folder.resolve("0000000000000001-0000000000000030.wal"));
         assertThatThrownBy(() -> EtcdWal.open(folder))
                 .isInstanceOf(WalException.class)
