@@ -1,4 +1,4 @@
-/** The storage backend on MapDB. A plugin: it provides, and exports nothing. */
+/** The MapDB storage backend. A plugin module: it provides a service and exports nothing. */
 module dev.quoin.backend.mapdb {
     requires static org.jspecify;
     requires dev.quoin.api;

@@ -9,9 +9,9 @@ import org.mapdb.BTreeMap;
 import org.mapdb.Store;
 
 /**
- * A copy of all trees into a fresh space of MapDB's, a few records at a time while writes go on. MapDB's trees keep the
- * nodes that deletions have emptied; the copy has none of them. It lies in free pages of the same file, and counts only
- * once it takes the place of the old trees. For the thread of a sync.
+ * An incremental copy of all trees into a fresh MapDB space, made while writes continue. MapDB keeps the nodes that
+ * deletions have emptied; the copy drops them. It is written to free pages of the same file and takes effect only when
+ * it replaces the old trees. Used only by the syncing thread.
  */
 final class Copying {
 
@@ -21,7 +21,7 @@ final class Copying {
     private final WritableVolume volume;
     private final Trees from;
     private final Trees to;
-    /** The tree that is being copied, and its last key that was. */
+    /** The tree being copied, and the last key copied from it. */
     private int tree;
 
     private byte @Nullable [] last;
@@ -37,7 +37,7 @@ final class Copying {
         return RECORD_WORK + key.length + valueBytes;
     }
 
-    /** Copies records for about so much {@link #work}, and returns true when all are copied. */
+    /** Copies about the given amount of {@link #work}. Returns true if the copy is complete. */
     boolean step(long work) {
         long left = work;
         while (tree < from.all().size()) {
@@ -65,7 +65,7 @@ final class Copying {
         return true;
     }
 
-    /** Takes a write over that the old trees have got, if the copy has passed its place. */
+    /** Mirrors a write to the old trees, if the copy has already passed its key. */
     void write(int ordinal, byte[] key, byte[] value) {
         byte[] reached = last;
         if (ordinal < tree || ordinal == tree && reached != null && Arrays.compareUnsigned(key, reached) <= 0) {
@@ -89,7 +89,7 @@ final class Copying {
         return to;
     }
 
-    /** Gives up the pages that it has written. */
+    /** Frees the pages that the copy has written. */
     void abandon() {
         volume.rollback();
     }

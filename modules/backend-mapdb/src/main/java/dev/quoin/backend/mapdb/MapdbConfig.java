@@ -9,8 +9,8 @@ import dev.quoin.api.config.MemoryShare;
 /**
  * The settings of this backend.
  *
- * @param memtableSize bytes of the heap for commits that were not synced
- * @param dirtyPages pages of the heap that a sync may hold before it writes them
+ * @param memtableSize heap bytes for unsynced commits
+ * @param dirtyPages the maximum number of dirty pages that a sync keeps on the heap
  */
 record MapdbConfig(long memtableSize, int dirtyPages, Tuning tuning) {
     static final ConfigSpec SPEC = ConfigSpec.builder()

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.mapdb.BTreeMap;
 import org.mapdb.Store;
 
-/** A cursor on MapDB's iterators: one is used until the direction turns. */
+/** A cursor over MapDB's iterators. It creates a new iterator when the direction changes. */
 final class MapdbCursor implements Cursor {
     private final BTreeMap<byte[], byte[]> tree;
     private final Store store;

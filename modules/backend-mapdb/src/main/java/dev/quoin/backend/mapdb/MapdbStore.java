@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The engine below the memtable: MapDB on a space of pages. Readers share one MapDB for each state, which no writer
- * touches.
+ * The engine below the memtable: MapDB on a copy-on-write page space. Readers share one immutable MapDB instance per
+ * state.
  */
 final class MapdbStore implements BaseStore {
     private static final String NAME = "PAGES";
@@ -102,7 +102,7 @@ final class MapdbStore implements BaseStore {
         }
     }
 
-    /** Copies the trees afresh, unless nothing was written since that was done, and cuts off the end of the file. */
+    /** Copies the trees to fresh pages and truncates the file. */
     @Override
     public void reclaim() {
         boolean more = true;
@@ -127,7 +127,7 @@ final class MapdbStore implements BaseStore {
         return writer.inUseBytes();
     }
 
-    /** What was freed is used again. */
+    /** Freed space is reused, so it counts as available. */
     @Override
     public long room() {
         return Volume.room(directory, diskBytes() - inUseBytes());

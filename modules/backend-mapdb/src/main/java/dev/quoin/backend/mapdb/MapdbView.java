@@ -6,7 +6,7 @@ import dev.quoin.backend.support.layered.BaseView;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One state, kept from being written over. */
+/** A view that pins one state, so that its pages are not overwritten. */
 final class MapdbView implements BaseView {
     private final PageSpace space;
     private final MapdbStore.Reading reading;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The empty file CREATED. It says that the store was made, so that a missing file of pages is not taken for a new
+ * The empty file CREATED, which marks an initialized store. Without it, a missing page file would look like a new
  * store.
  */
 final class Marker {
@@ -16,7 +16,7 @@ final class Marker {
 
     private Marker() {}
 
-    /** After the pages are durable. */
+    /** Call this only after the pages are durable. */
     static void create(Path directory) {
         try {
             Files.createFile(directory.resolve(NAME));

@@ -9,9 +9,9 @@ import org.mapdb.Serializer;
 import org.mapdb.Store;
 
 /**
- * A write-back cache between the writer's trees and their store. MapDB decodes the whole path to a key and encodes its
- * leaf for each put. A memtable is written in the order of its keys, so the next put mostly takes the same path. Nodes
- * never change, which makes it safe to keep them. For one thread at a time.
+ * A write-back cache between the writer's trees and their store. For each put, MapDB decodes the whole path to the key
+ * and encodes the leaf. A memtable is written in key order, so consecutive puts usually share a path. Nodes are
+ * immutable, so caching them is safe. Not thread-safe.
  */
 final class NodeCache implements Store {
     private final Store store;
@@ -19,7 +19,7 @@ final class NodeCache implements Store {
     /** The least recently used comes first. */
     private final LinkedHashMap<Long, Node<?>> nodes = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** @param dirty whether the store lacks it */
+    /** A cached node. It is dirty if it has not been written to the store. */
     private record Node<R>(R content, Serializer<R> serializer, boolean dirty) {}
 
     NodeCache(Store store, int capacity) {

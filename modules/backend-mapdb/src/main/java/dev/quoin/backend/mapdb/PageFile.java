@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /**
- * The pages of the file. Written through the channel, read through a map; each is compared with its checksum when it is
- * first read. Written by one thread, read by any.
+ * The file's pages, written through a channel and read through a mapping. Each page's checksum is verified on first
+ * read. One thread writes; any thread may read.
  */
 final class PageFile implements AutoCloseable {
     static final int SIZE = 4096;
@@ -50,7 +50,7 @@ final class PageFile implements AutoCloseable {
         return map.byteSize() / SIZE;
     }
 
-    /** The content of a page, which must have the checksum. */
+    /** Returns a page's content, which must match the given checksum. */
     MemorySegment read(long page, int checksum) {
         MemorySegment now = map;
         if ((page + 1) * SIZE > now.byteSize()) {
@@ -63,21 +63,18 @@ final class PageFile implements AutoCloseable {
             if (checksum(content.asByteBuffer()) != checksum) {
                 throw StorageErrors.corrupt(file, "page " + page + " does not match its checksum");
             }
-            // a bit that is lost to another thread only makes a page be compared again
+            // A bit lost in a race only causes the page to be verified again.
             words[word] |= 1L << page;
         }
         return content;
     }
 
-    /** A page that carries its checksum itself. */
+    /** Returns a superblock page, which contains its own checksum. */
     ByteBuffer superblock(int slot) {
         return map.asSlice((long) slot * SIZE, SIZE).asByteBuffer();
     }
 
-    /**
-     * Writes a page and returns its checksum. Whoever reads it must do so after this, by what it learns from the
-     * writer.
-     */
+    /** Writes a page and returns its checksum. Readers may access the page only after the writer publishes it. */
     int write(long page, ByteBuffer content) {
         try {
             if ((page + 1) * SIZE > map.byteSize()) {
@@ -102,7 +99,7 @@ final class PageFile implements AutoCloseable {
         remap(length);
     }
 
-    /** Cuts off the pages from a number on, to which nothing refers any more. */
+    /** Truncates the file to the given number of pages. The removed pages must be unreferenced. */
     void truncate(long pages) {
         try {
             access.setLength(pages * SIZE);
@@ -112,7 +109,7 @@ final class PageFile implements AutoCloseable {
         }
     }
 
-    /** The mapping before is left to the collector, because readers may be at it. */
+    /** The old mapping is left to the garbage collector, because readers may still use it. */
     private void remap(long length) throws IOException {
         int words = (int) (length / SIZE / 64 + 1);
         if (words > checked.length) {

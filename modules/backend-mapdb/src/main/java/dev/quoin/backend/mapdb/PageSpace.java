@@ -13,17 +13,18 @@ import java.util.Deque;
 import java.util.TreeMap;
 
 /**
- * A space of pages that changes from one state to the next as a whole. A changed page is written to a free place of the
- * file, and so are the blocks of the page table that say so; the superblock, written last, makes them the state. What a
- * state that is still read refers to is not written over.
+ * A copy-on-write page space that moves atomically from one state to the next. Changed pages and page table blocks are
+ * written to free locations, and the superblock, written last, commits them. Pages of a state that still has readers
+ * are never overwritten.
  */
 final class PageSpace implements AutoCloseable {
     /**
-     * Two for each of two states by turns: a torn write spoils the new state's only, a damaged page one of two copies.
+     * Two alternating states with two copies each. A torn write affects only the new state, and a corrupt page only one
+     * copy.
      */
     private static final int SUPERBLOCKS = 4;
 
-    /** A file that was made is not shorter. */
+    /** The minimum size of an initialized file. */
     static final long LEAST_BYTES = SUPERBLOCKS * (long) PageFile.SIZE;
 
     private final PageFile file;
@@ -59,7 +60,7 @@ final class PageSpace implements AutoCloseable {
         free.set(0, (int) end);
         free.andNot(used);
         if (!present) {
-            // all, so that from now on a file without one that is whole is a damaged one
+            // Write all superblocks, so that a file without a valid one is known to be corrupt.
             writeRoot(root);
             writeRoot(new Superblock(1, 0, 0, 0, new long[0]));
             state = new State(new Superblock(1, 0, 0, 0, new long[0]), state.table);
@@ -120,9 +121,9 @@ final class PageSpace implements AutoCloseable {
     }
 
     /**
-     * Keeps a state readable until it is released.
+     * Pins a state until it is released.
      *
-     * @return false when it is too late for that, because a later one has come and its pages may be written over
+     * @return false if the state has been superseded and its pages may already be reused
      */
     synchronized boolean acquire(State wanted) {
         if (wanted.sequence() < oldestReadable) {
@@ -140,7 +141,7 @@ final class PageSpace implements AutoCloseable {
         return file.read(PageTable.filePage(entry), PageTable.checksum(entry));
     }
 
-    /** Before a change: what no reader needs any longer can be written over. */
+    /** Frees the retired pages that no reader needs. Call this before a change. */
     synchronized void recycle() {
         long oldest = readers.isEmpty() ? state.sequence() : readers.firstKey();
         oldestReadable = oldest;
@@ -149,7 +150,7 @@ final class PageSpace implements AutoCloseable {
         }
     }
 
-    /** A place to write a page to, as far in front as there is one. */
+    /** Allocates the lowest free page. */
     synchronized long allocate() {
         int page = free.nextSetBit(0);
         if (page >= 0) {
@@ -162,7 +163,7 @@ final class PageSpace implements AutoCloseable {
         return end++;
     }
 
-    /** Nothing refers to a place that was allocated. */
+    /** Frees an allocated page that nothing references. */
     synchronized void release(long page) {
         free.set(Math.toIntExact(page));
     }
@@ -172,11 +173,11 @@ final class PageSpace implements AutoCloseable {
     }
 
     /**
-     * Makes the pages changed the next state, durably.
+     * Durably commits the changed pages as the next state.
      *
-     * @param replaced the pages of the file that it does not have
-     * @param copied whether it is a fresh copy of all trees
-     * @throws StorageException of kind FULL when the disk has no room for it; then the state before stands
+     * @param replaced the file pages that the new state no longer uses
+     * @param copied whether the new state is a fresh copy of all trees
+     * @throws StorageException of kind FULL if the disk is full; the previous state then remains current
      */
     void commit(PageTable.Change change, long length, long appliedIndex, BitSet replaced, boolean copied) {
         BitSet tables = new BitSet();
@@ -210,7 +211,7 @@ final class PageSpace implements AutoCloseable {
             use(replaced, roots[i]);
             roots[i] = writeEntries(entries, i * PageTable.BLOCK, tables);
         }
-        // a state that is shorter leaves the rest of the tables behind
+        // If the new state is shorter, retire the surplus table pages.
         for (int i = entries.length; i < blockEntries.length; i++) {
             use(replaced, blockEntries[i]);
         }
@@ -226,7 +227,7 @@ final class PageSpace implements AutoCloseable {
         publish(new State(root, table), replaced);
     }
 
-    /** It is written over one of before. When that fails, nobody knows which state the disk has. */
+    /** Overwrites an older superblock. After a failure the state on disk is unknown, so the error is always IO. */
     private void makeRoot(Superblock root) {
         try {
             writeRoot(root);
@@ -267,8 +268,7 @@ final class PageSpace implements AutoCloseable {
     }
 
     /**
-     * Moves pages from the end of the file to free places in front, and cuts the end off; as far as no reader needs
-     * what was there.
+     * Moves pages from the end of the file to free locations, and truncates the file as far as readers allow.
      *
      * @return true if it is done; false if it stopped after {@code maxPages} and should be called again
      */

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * Says for each page of MapDB's space where in the file its content lies, and the checksum of that. Never changed once
- * it is published: a change copies the block that it is in. An entry is the file's page number in the upper half and
- * the checksum in the lower; 0 is a page of zeros that lies nowhere.
+ * Maps each page of MapDB's space to a file page and its checksum. Immutable once published: a change copies the
+ * affected block. An entry has the file page number in the upper 32 bits and the checksum in the lower 32 bits. Entry 0
+ * is a page of zeros that is not stored.
  */
 final class PageTable {
     /** Entries in a block, which fill a page. */
@@ -23,7 +23,7 @@ final class PageTable {
         return block < blocks.length ? blocks[(int) block][(int) (page % BLOCK)] : 0;
     }
 
-    /** Shows all entries of pages that lie somewhere. */
+    /** Visits the entries of all stored pages. */
     void forEach(LongConsumer taker) {
         for (long[] block : blocks) {
             for (long entry : block) {
@@ -64,7 +64,7 @@ final class PageTable {
             copied = new boolean[blocks.length];
         }
 
-        /** Sets an entry and returns the one before. */
+        /** Sets an entry and returns its previous value. */
         long set(long page, long entry) {
             int number = (int) (page / BLOCK);
             if (number >= changed.length) {
@@ -83,7 +83,7 @@ final class PageTable {
             return old;
         }
 
-        /** Has all blocks written again. */
+        /** Marks all blocks as changed, so that they are rewritten. */
         void touchAll() {
             Arrays.fill(copied, true);
         }

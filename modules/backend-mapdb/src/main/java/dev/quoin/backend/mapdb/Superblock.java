@@ -6,21 +6,20 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the first four pages of the file: the root of one state, of which there are two copies.
+ * The root of one state, stored in two of the file's first four pages.
  *
- * @param sequence counts the states; its lowest bit says which two pages it is in
- * @param length of MapDB's space, in pages
- * @param appliedIndex that the state holds
- * @param copiedPages how many pages of the file were in use when its trees were last copied afresh, 0 when they never
- *     were
- * @param directories where the directories of the page table lie, as entries like those of the page table
+ * @param sequence the state number; its lowest bit selects the two pages
+ * @param length the size of MapDB's space, in pages
+ * @param appliedIndex the state's applied index
+ * @param copiedPages the number of file pages in use after the last copy of the trees, or 0 if there was none
+ * @param directories the locations of the page table's directories, encoded as page table entries
  */
 record Superblock(long sequence, long length, long appliedIndex, long copiedPages, long[] directories) {
     private static final long MAGIC = 0x51756f696e4d6170L; // "QuoinMap"
     private static final int FORMAT = 1;
     private static final int HEADER = 64;
     private static final int CRC_AT = PageFile.SIZE - Integer.BYTES;
-    /** Each covers a gibibyte. */
+    /** Each directory covers 1 GiB. */
     static final int MOST_DIRECTORIES = (CRC_AT - HEADER) / Long.BYTES;
 
     ByteBuffer write() {
@@ -41,7 +40,7 @@ record Superblock(long sequence, long length, long appliedIndex, long copiedPage
                 .clear();
     }
 
-    /** Null for a page that is none, or not whole. */
+    /** Returns null if the page is not a valid superblock. */
     static @Nullable Superblock read(Path file, ByteBuffer page) {
         int crc = PageFile.checksum(page.duplicate().position(0).limit(CRC_AT));
         if (page.getLong(0) != MAGIC || page.getInt(CRC_AT) != crc) {

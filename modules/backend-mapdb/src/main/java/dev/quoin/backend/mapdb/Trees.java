@@ -12,8 +12,8 @@ import org.mapdb.StoreDirect;
 import org.mapdb.volume.Volume;
 
 /**
- * MapDB over a volume, with a tree for each table: first those that the store was opened with, at the places of their
- * ordinals, then those that are only stored.
+ * MapDB over a volume, with one tree per table. The tables that the store was opened with come first, in ordinal order,
+ * followed by any other stored tables.
  */
 final class Trees {
     private static final String PREFIX = "table.";
@@ -37,7 +37,7 @@ final class Trees {
 
     /** Opens the writer's trees, and makes the missing ones. */
     static Trees writable(Volume volume, boolean present, List<String> wanted, Tuning tuning) {
-        // one thread, and the pages have checksums
+        // No locking or header checksum is needed: there is one thread, and pages have checksums.
         DB db = DBMaker.volumeDB(volume, present)
                 .checksumHeaderBypass()
                 .concurrencyDisable()
@@ -84,7 +84,7 @@ final class Trees {
         return db.getStore();
     }
 
-    /** What MapDB can use again of its space. */
+    /** Returns the bytes that MapDB can reuse within its space. */
     long freeBytes() {
         return ((StoreDirect) records).getFreeSize();
     }

@@ -3,10 +3,10 @@ package dev.quoin.backend.mapdb;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
+ * This module's optimizations. Zero or false disables one; benchmarks/tricks measures the effect.
  *
- * @param cachedNodes nodes that the writer keeps decoded, enough for the path to a leaf. A node is written once for all
- *     of its keys in a memtable; each holds up to 32 keys and 32 KiB of values in the heap
+ * @param cachedNodes the number of decoded nodes that the writer caches, enough for the path to a leaf. A node is then
+ *     written once per memtable. Each holds up to 32 keys and 32 KiB of values on the heap
  */
 record Tuning(int cachedNodes) {
     /** Reads the knobs. */

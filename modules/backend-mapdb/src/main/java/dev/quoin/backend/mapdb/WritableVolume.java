@@ -9,12 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The volume that MapDB changes; for the thread of a sync. Changed pages are held in the heap up to a number, then
- * written to the places that they will have in the next state. Stays open from one state to the next.
+ * The volume that MapDB modifies. A bounded number of dirty pages stays on the heap; the rest are written to their
+ * locations in the next state. It stays open across states, and only the syncing thread uses it.
  */
 final class WritableVolume extends PageVolume {
     private final int mostDirty;
-    /** Whether its pages take the place of all others, and not only of those that it changes. */
+    /** True if the next commit replaces all pages, not only the changed ones. */
     private boolean replacesAll;
 
     private PageTable base;
@@ -30,7 +30,7 @@ final class WritableVolume extends PageVolume {
         this.pages = space.state().root().length();
     }
 
-    /** A volume that begins empty, and whose first commit takes the place of all there was. */
+    /** Returns an empty volume whose first commit replaces the whole space. */
     static WritableVolume fresh(PageSpace space, int mostDirty) {
         WritableVolume volume = new WritableVolume(space, mostDirty);
         volume.base = new PageTable(new long[0][]);
@@ -66,7 +66,7 @@ final class WritableVolume extends PageVolume {
         return page;
     }
 
-    /** Half of them, so that it does not happen for each page. */
+    /** Writes half of the dirty pages, so that eviction is not needed for every page. */
     private void writeOldest() {
         Iterator<Map.Entry<Long, MemorySegment>> oldest = dirty.entrySet().iterator();
         for (int i = 0; i < mostDirty / 2; i++) {
@@ -78,9 +78,9 @@ final class WritableVolume extends PageVolume {
 
     private void write(long number, MemorySegment page) {
         Long before = written.get(number);
-        // a page that no state refers to yet may be written over
+        // A page that no state references yet can be overwritten in place.
         long at = before == null ? space.allocate() : PageTable.filePage(before);
-        // first, so that a rollback knows of the place also when the write fails
+        // Record the location first, so that a rollback frees it even if the write fails.
         written.put(number, PageTable.entry(at, 0));
         written.put(number, PageTable.entry(at, space.write(at, page.asByteBuffer())));
     }
@@ -89,7 +89,7 @@ final class WritableVolume extends PageVolume {
         return !dirty.isEmpty() || !written.isEmpty();
     }
 
-    /** Makes all changes the next state. */
+    /** Commits all changes as the next state. */
     void commit(long appliedIndex) {
         dirty.forEach(this::write);
         dirty.clear();
@@ -110,12 +110,12 @@ final class WritableVolume extends PageVolume {
         base = space.state().table();
     }
 
-    /** The space has moved pages to other places of the file; nothing may be changed meanwhile. */
+    /** Reloads the page table after the space has moved pages. There must be no uncommitted changes. */
     void moved() {
         base = space.state().table();
     }
 
-    /** Gives back the places of all changes. The volume must not be used any more. */
+    /** Frees the pages of all uncommitted changes. The volume must not be used afterwards. */
     void rollback() {
         written.values().forEach(entry -> space.release(PageTable.filePage(entry)));
         written.clear();

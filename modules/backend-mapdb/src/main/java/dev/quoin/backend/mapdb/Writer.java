@@ -8,20 +8,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the trees, a memtable at a time, and keeps them from growing by what is deleted: MapDB never frees the nodes
- * that deletions empty. Once the trees take much more than after the last copy, each change also copies some records to
- * fresh trees, which then take their place. For one thread at a time.
+ * Applies memtables to the trees and limits their growth, because MapDB never frees the nodes that deletions empty.
+ * Once the trees are much larger than after the last copy, each sync also copies some records to fresh trees, which
+ * eventually replace them. Not thread-safe.
  */
 final class Writer {
-    /** The trees are copied when they take so many times what they took after the last copy, */
+    /** The trees are copied when they exceed this multiple of their size after the last copy, plus a margin. */
     private static final int GROWN = 2;
-    /** and so many pages more. */
+    /** The margin for {@link #GROWN}, in pages. */
     private static final int LEAST_PAGES = 2048;
 
-    /** They are also copied when only this part of their space is in use, which is soon done. */
+    /** The trees are also copied if live data is less than their size divided by this. Such a copy is quick. */
     private static final int EMPTIED = 4;
 
-    /** They are not copied while fewer than one in so many writes removes or replaces a record, as in a bulk load. */
+    /**
+     * Growth triggers no copy unless more than one in this many writes removes or replaces a record, which exempts bulk
+     * loads.
+     */
     private static final int WRITES_PER_OBSOLETE = 8;
 
     /**
@@ -35,7 +38,7 @@ final class Writer {
     /** A sync moves at most this many pages (32 MiB) from the end of the file. */
     private static final int PACK_STEP = 8192;
 
-    /** A volume has little room where less is free than so many times what is kept back for deletions. */
+    /** A volume is nearly full if its free space is below this multiple of the space reserved for deletions. */
     private static final int TIGHT_AT = 3;
 
     private final PageSpace space;
@@ -63,7 +66,7 @@ final class Writer {
         volume = new WritableVolume(space, config.dirtyPages());
         space.recycle();
         trees = Trees.writable(volume, present, tables, config.tuning());
-        // a table that is new must be there for readers
+        // Commit, so that readers can open any new table.
         trees.db().commit();
         if (volume.isChanged()) {
             volume.commit(space.state().root().appliedIndex());
@@ -71,12 +74,12 @@ final class Writer {
         freeBytes = trees.freeBytes();
     }
 
-    /** The pages in use, without what MapDB has free in them; any thread. */
+    /** Returns the size of the used pages minus MapDB's free space in them. Thread-safe. */
     long inUseBytes() {
         return Math.max(0, space.usedPages() * PageFile.SIZE - freeBytes);
     }
 
-    /** After an error for lack of room the trees are as before. */
+    /** Applies a memtable. If the disk is full, it throws and leaves the trees unchanged. */
     void apply(Memtable writes, long appliedIndex) {
         space.recycle();
         boolean copies = copying != null;
@@ -87,7 +90,7 @@ final class Writer {
             if (!copies || e.kind() != StorageException.Kind.FULL) {
                 throw e;
             }
-            // the copy took the room, and has been given up
+            // The copy used up the space and has been abandoned, so retry.
             work = change(writes, appliedIndex);
         }
         try {
@@ -139,7 +142,7 @@ final class Writer {
         if (copying != null) {
             copy(copying, isTight() ? Long.MAX_VALUE : COPIED_FOR_EACH * written + LEAST_COPIED);
         }
-        // A reader may have kept the end of the file when its pages were last given back.
+        // A reader may have pinned the end of the file during the last packing.
         if (copying == null && space.freePages() > space.usedPages() && isTight()) {
             beginPacking();
         }
@@ -148,7 +151,10 @@ final class Writer {
         }
     }
 
-    /** Little is free for others on this volume, such as the log: a copy ends at once, and gives its pages back. */
+    /**
+     * Returns true if little space is left for others, such as the log. A copy then finishes in one step and frees its
+     * pages.
+     */
     private boolean isTight() {
         File folder = space.directory().toFile();
         return folder.getUsableSpace() < TIGHT_AT * Volume.kept(folder.getTotalSpace());
@@ -182,7 +188,7 @@ final class Writer {
         return true;
     }
 
-    /** Does a part of what gives space back to the file system; false when all is done. */
+    /** Runs one step of returning space to the file system. Returns false when finished. */
     boolean reclaimStep() {
         space.recycle();
         try {
@@ -222,7 +228,7 @@ final class Writer {
         volume.moved();
     }
 
-    /** Forgets changes that did not come to their end, in the trees and in a copy. */
+    /** Discards uncommitted changes in the trees and in any copy. */
     private void reopen() {
         abandonCopy();
         reclaimIsPacking = false;

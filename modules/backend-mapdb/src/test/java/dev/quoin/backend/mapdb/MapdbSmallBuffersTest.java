@@ -5,7 +5,7 @@ import dev.quoin.testkit.storage.CrashTests;
 import dev.quoin.testkit.storage.InProcessStorageConformance;
 import java.util.Map;
 
-/** With buffers so small that in these tests the engine does what it else does after hours. */
+/** Uses tiny buffers to trigger engine behavior that normally takes hours. */
 class MapdbSmallBuffersTest extends InProcessStorageConformance implements CrashTests {
     @Override
     public StorageBackendProvider provider() {

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records that come and go, as versions of keys do, take no more space in the end than at the beginning. */
+/** Tests that space usage stays flat while records are added and removed, as key versions are. */
 class MapdbSpaceTest {
     private static final Table TABLE = new Table(0, "versions");
     private static final int LIVE = 1000;
@@ -49,7 +49,7 @@ class MapdbSpaceTest {
                 provider.configSpec().read(Map.of()), new StorageBackendContext(directory, List.of(TABLE)));
     }
 
-    /** New keys follow all others, and the oldest go. */
+    /** Appends new keys and deletes the oldest ones. */
     private static void replace(StorageBackend backend, int commit) {
         try (WriteTxn txn = backend.begin()) {
             for (int i = commit * A_COMMIT; i < (commit + 1) * A_COMMIT; i++) {

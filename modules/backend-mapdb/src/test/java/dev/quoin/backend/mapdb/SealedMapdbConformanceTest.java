@@ -9,7 +9,7 @@ import dev.quoin.testkit.storage.StorageBackendConformance;
 
 /** The whole contract holds for the encrypted store over this backend too. */
 class SealedMapdbConformanceTest extends StorageBackendConformance implements FullVolumeTests {
-    /** With a constructor without arguments, as the kit wants it. */
+    /** The kit requires a no-argument constructor. */
     public static final class Provider extends SealedBackendProvider {
         public Provider() {
             super(
