@@ -3,57 +3,56 @@ package dev.quoin.backend.support.layered;
 import java.nio.file.Path;
 
 /**
- * The engine below. Errors are {@link dev.quoin.api.storage.StorageException}s. One call of {@link #apply},
- * {@link #checkpoint} and {@link #close} at a time; views are opened and used by any threads meanwhile, each by one at
- * a time.
+ * The storage engine below the memtable. It reports errors as {@link dev.quoin.api.storage.StorageException}. Calls to
+ * {@link #apply}, {@link #checkpoint} and {@link #close} never overlap. Any thread may open and use views concurrently
+ * with them, but each view is used by one thread at a time.
  */
 public interface BaseStore extends AutoCloseable {
-    /** The index of the last transaction that was applied, 0 when there was none. */
+    /** Returns the index of the last applied transaction, or 0 if there is none. */
     long appliedIndex();
 
     /**
-     * Shows the state after the last apply that came to its end before this call, for as long as the view is open. Only
-     * an apply that runs while the view is opened may show in part.
+     * Opens a view of the state after the last apply that completed before this call. The view shows that state until
+     * it is closed. Only an apply that is in progress while the view is being opened may be partly visible.
      */
     BaseView openView();
 
-    /** The same for the one writer, whom readers must not keep out, however many they are. */
+    /** Like {@link #openView}, but for the single writer, which readers must not block, regardless of their number. */
     default BaseView openWriterView() {
         return openView();
     }
 
     /**
-     * Applies all writes with the index as one transaction that is durable on return. When it fails for lack of room
-     * (kind FULL), the state before stands, and a later call may apply the same writes again.
+     * Applies all writes and the index in one transaction that is durable on return. If it fails because the disk is
+     * full (kind FULL), the previous state remains, and a later call may apply the same writes again.
      */
     void apply(Memtable writes, long appliedIndex);
 
     /** Returns the size of the files, in bytes. */
     long diskBytes();
 
-    /** Returns the part of it that holds records, in bytes; an estimate is allowed. */
+    /** Returns the bytes of the files that hold records. The value may be an estimate. */
     long inUseBytes();
 
-    /** Returns what {@link dev.quoin.api.storage.StorageBackend#room} is to return. */
+    /** Returns the value for {@link dev.quoin.api.storage.StorageBackend#room}. */
     default long room() {
         return Long.MAX_VALUE;
     }
 
-    /** Memory outside the heap that the engine owns, in bytes. */
+    /** Returns the off-heap memory that the engine owns, in bytes. */
     long memoryBytes();
 
-    /** Writes a copy of the present state into a new folder, if the backend declares that it can. */
+    /** Copies the current state to a new directory, if the backend declares that capability. */
     void checkpoint(Path target);
 
     /**
-     * Gives space back to the file system, if the backend declares that it can. It is called between two applies or
-     * beside one.
+     * Returns space to the file system, if the backend declares that capability. It may run concurrently with an apply.
      */
     default void reclaim() {
         throw new UnsupportedOperationException("this backend does not give space back while it is open");
     }
 
-    /** Ends it; all views were closed before. */
+    /** Closes the engine. All views are already closed. */
     @Override
     void close();
 }

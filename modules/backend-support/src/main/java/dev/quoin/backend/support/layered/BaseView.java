@@ -6,17 +6,16 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of the engine, as the contract describes it, but for the checks of use after the end, which the layer above
- * makes.
+ * A read view of the engine. It follows the storage contract, except that the layer above checks for use after close.
  */
 public interface BaseView {
-    /** The value of a key, or null. */
+    /** Returns the value of a key, or null. */
     @Nullable
     ByteBuffer get(Table table, byte[] key);
 
-    /** A cursor; needs no closing once the view is closed. */
+    /** Opens a cursor, which need not be closed once the view is closed. */
     Cursor cursor(Table table, byte @Nullable [] from, byte @Nullable [] to);
 
-    /** Called once. */
+    /** Closes the view. Called exactly once. */
     void close();
 }

@@ -15,9 +15,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The backend over an engine. */
+/** A storage backend that buffers commits in a memtable above an engine. */
 public final class LayeredBackend implements StorageBackend {
-    /** So many times its limit the memtable may grow while the disk is full; then commits wait. */
+    /** While the disk is full, the memtable may grow to this multiple of its limit. Beyond that, commits block. */
     private static final int MOST_MEMTABLES = 4;
 
     private static final long TRY_AGAIN_NANOS = 200_000_000L;
@@ -29,23 +29,23 @@ public final class LayeredBackend implements StorageBackend {
     private final StoreLife life;
     private final Gate gate;
     private final Object syncing = new Object();
-    /** Guards the change of layers against commits. */
+    /** Serializes commits and changes of the layers. */
     private final Object writing = new Object();
 
     private volatile Layers layers;
     private volatile long commit;
     private volatile @Nullable StorageException failure;
-    /** The index of the last commit in the frozen layer; under the monitor {@link #syncing}. */
+    /** The index of the last commit in the frozen layer. Guarded by {@link #syncing}. */
     private long frozenIndex;
-    /** When the last flush found no room; 0 when it found some. */
+    /** The time at which the last flush failed on a full disk, or 0 if it succeeded. */
     private volatile long fullSince;
 
     /**
-     * Makes a backend over an engine that was just opened.
+     * Creates a backend over a newly opened engine.
      *
-     * @param name by which messages call the store
-     * @param tables how many tables there are
-     * @param memtableLimit bytes of the heap at which a commit waits for a sync of its own
+     * @param name the store's name in messages
+     * @param tables the number of tables
+     * @param memtableLimit the memtable size, in heap bytes, above which a commit syncs and waits for the sync
      */
     public LayeredBackend(String name, BaseStore base, int tables, long memtableLimit) {
         this.name = name;
@@ -72,7 +72,9 @@ public final class LayeredBackend implements StorageBackend {
         T open(Layers layers, long commit, BaseView view);
     }
 
-    /** A freeze between looking at the layers and opening the engine's view would let the view see two moments. */
+    /**
+     * Retries if a freeze occurs between reading the layers and opening the engine's view, which could mix two states.
+     */
     private <T> T openView(Supplier<BaseView> below, Opener<T> opener) {
         synchronized (gate) {
             while (true) {
@@ -104,7 +106,7 @@ public final class LayeredBackend implements StorageBackend {
                 (seen, at, view) -> new LayeredWriteTxn(this, gate, seen, at, view, new PendingWrites(tables))));
     }
 
-    /** Under the monitor of the gate. */
+    /** Called with the gate's monitor held. */
     void ended() {
         life.writerEnded();
     }
@@ -128,8 +130,8 @@ public final class LayeredBackend implements StorageBackend {
     }
 
     /**
-     * Flushes. On a full disk the memtable grows for a while instead, because what is deleted and compacted meanwhile
-     * needs no room any more.
+     * Flushes the memtable. If the disk is full, the memtable grows for a while instead, because data that is deleted
+     * and compacted meanwhile needs no disk space.
      */
     private void relieve(long bytes) {
         boolean tooLarge = bytes > MOST_MEMTABLES * memtableLimit;

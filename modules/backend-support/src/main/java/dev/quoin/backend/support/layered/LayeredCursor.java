@@ -5,7 +5,7 @@ import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.ValueTaker;
 import java.nio.ByteBuffer;
 
-/** Keeps a cursor's moves within the life of its view. */
+/** Prevents use of a cursor after its view is closed. */
 final class LayeredCursor implements Cursor {
     private final LayeredView view;
     private final Cursor merged;

@@ -9,7 +9,7 @@ import dev.quoin.backend.support.PendingWrites;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A view: the number of a commit, the layers then, and the engine below them. */
+/** A read view: a commit number, the layers at that commit, and a view of the engine. */
 class LayeredView extends Guarded implements ReadView {
     final LayeredBackend backend;
     private final Layers layers;

@@ -8,7 +8,7 @@ import dev.quoin.backend.support.PendingWrites;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction: a view of the last commit with writes of its own over it. */
+/** A write transaction: pending writes on top of a view of the last commit. */
 final class LayeredWriteTxn extends LayeredView implements WriteTxn {
     private final PendingWrites pending;
 

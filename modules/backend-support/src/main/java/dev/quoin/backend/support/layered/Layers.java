@@ -7,11 +7,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The layers over the engine at one moment.
+ * A snapshot of the layers above the engine.
  *
- * @param active takes commits
- * @param frozen is being applied to the engine, if there is one, or waits for room
- * @param generation counts the freezes
+ * @param active receives commits
+ * @param frozen is being applied to the engine or waits for disk space; null if there is none
+ * @param generation the number of freezes so far
  */
 record Layers(Memtable active, @Nullable Memtable frozen, long generation) {
     byte @Nullable [] find(Table table, byte[] key, long commit) {
@@ -32,7 +32,7 @@ record Layers(Memtable active, @Nullable Memtable frozen, long generation) {
 
     private static Cursor over(
             Cursor base, Memtable memtable, Table table, byte @Nullable [] from, byte @Nullable [] to, long commit) {
-        // a table without writes now may get some, but those are of later commits than the view's
+        // An empty table may get writes later, but those belong to commits that this view must not see.
         return memtable.isEmpty(table.ordinal())
                 ? base
                 : new OverlayCursor(base, () -> {}, memtable.within(table, from, to, commit));
@@ -42,7 +42,7 @@ record Layers(Memtable active, @Nullable Memtable frozen, long generation) {
         return new Layers(new Memtable(active.tables()), active, generation + 1);
     }
 
-    /** The same when the frozen layer has found no room: what has come since may have made it smaller. */
+    /** Freezes again after a flush failed on a full disk. Merging the newer writes may shrink the frozen layer. */
     Layers freezeAgain(Memtable waiting) {
         return new Layers(new Memtable(active.tables()), waiting.with(active), generation + 1);
     }

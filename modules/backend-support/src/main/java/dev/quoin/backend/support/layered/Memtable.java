@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commits since the last sync. Every version of a key is kept under the number of its commit, so that a view is a
- * number. One writer; any number of readers, which it does not block.
+ * The commits since the last sync. Every version of a key is kept with its commit number, so a view needs only that
+ * number. Supports one writer and any number of readers, which the writer does not block.
  */
 public final class Memtable {
     private static final int OVERHEAD = 120;
@@ -33,9 +33,9 @@ public final class Memtable {
         }
     }
 
-    /** Takes one write. */
+    /** Receives the writes of a table. */
     public interface Visitor {
-        /** The last value of a key, or {@link PendingWrites#REMOVED}. */
+        /** Receives a key with its latest value, or {@link PendingWrites#REMOVED}. */
         void write(byte[] key, byte[] value);
     }
 
@@ -48,8 +48,8 @@ public final class Memtable {
     }
 
     /**
-     * Returns the last writes of this one and of a later one together, for views that are opened from now on. What was
-     * put and then deleted takes no room any more.
+     * Merges the latest writes of this memtable and a later one, for views opened from now on. Values that were put and
+     * then deleted no longer take space.
      */
     Memtable with(Memtable later) {
         Memtable both = new Memtable(tables.length);
@@ -68,7 +68,7 @@ public final class Memtable {
         lastBytes = bytes;
     }
 
-    /** Takes the writes of a commit over. They are seen by views with this number or a later one. */
+    /** Adds the writes of a commit. Views at this commit or a later one see them. */
     void add(PendingWrites writes, long commit) {
         for (int ordinal = 0; ordinal < tables.length; ordinal++) {
             NavigableMap<byte[], byte[]> written = writes.of(ordinal);
@@ -88,12 +88,12 @@ public final class Memtable {
         }
     }
 
-    /** Heap that the writes take, in bytes, roughly: all keys and values, and some for each. */
+    /** Returns the approximate heap usage in bytes: all keys and values, plus overhead per write. */
     public long bytes() {
         return bytes;
     }
 
-    /** The part of {@link #bytes} that an engine gets: the last value of each key. */
+    /** Returns the part of {@link #bytes} that the engine receives: the latest value of each key. */
     public long lastBytes() {
         return lastBytes;
     }
@@ -108,24 +108,24 @@ public final class Memtable {
         return tables.length;
     }
 
-    /** Returns true when the table with an ordinal has no write. */
+    /** Returns true if the table with this ordinal has no writes. */
     public boolean isEmpty(int ordinal) {
         return tables[ordinal].isEmpty();
     }
 
-    /** Goes through the last writes to the table with an ordinal, in the order of the keys. */
+    /** Visits the latest write of each key of a table, in key order. */
     public void forEach(int ordinal, Visitor visitor) {
         tables[ordinal].forEach((key, version) -> visitor.write(key, version.value));
     }
 
-    /** The writes to a table up to a commit within bounds that are not empty. */
+    /** Returns a table's writes up to a commit, within a key range that must not be empty. */
     Writes within(Table table, byte @Nullable [] from, byte @Nullable [] to, long commit) {
         ConcurrentNavigableMap<byte[], Version> map = tables[table.ordinal()];
         ConcurrentNavigableMap<byte[], Version> tail = from == null ? map : map.tailMap(from, true);
         return new At(to == null ? tail : tail.headMap(to, false), commit);
     }
 
-    /** Passes over keys that were first written later. */
+    /** Skips keys that were first written after the commit. */
     private record At(ConcurrentNavigableMap<byte[], Version> map, long commit) implements Writes {
         @Override
         public Map.@Nullable Entry<byte[], byte[]> first() {

@@ -1,12 +1,12 @@
 /**
- * A storage backend made from an engine whose commits are durable and therefore slow: commits go to a table in memory,
- * which the engine gets in one durable transaction at the next sync. That is all the contract asks for, because the
- * consensus log is replayed from the durable index; and what survives a crash is what the engine's own transactions
- * promise. An engine implements {@link dev.quoin.backend.support.layered.BaseStore}, and gets the rest.
+ * Builds a storage backend from an engine whose commits are durable and therefore slow. Commits go to a memtable, which
+ * the next sync applies to the engine in one durable transaction. This satisfies the storage contract, because the
+ * consensus log is replayed from the durable index; crash safety comes from the engine's transactions. An engine only
+ * has to implement {@link dev.quoin.backend.support.layered.BaseStore}.
  *
- * <p>With a durable transaction for each commit, a node would be as slow as its disk for no gain, since the consensus
- * log was synced before. Flags of engines that leave the syncs out, such as LMDB's {@code MDB_NOSYNC}, let pages reach
- * the disk in any order: a state could be published before the pages that it refers to.
+ * <p>A durable transaction per commit would limit a node to the speed of its disk for no gain, because the consensus
+ * log is already synced. Engine flags that skip syncs, such as LMDB's {@code MDB_NOSYNC}, are unsafe: pages reach the
+ * disk in any order, so a state could be published before the pages that it refers to.
  */
 @NullMarked
 package dev.quoin.backend.support.layered;
