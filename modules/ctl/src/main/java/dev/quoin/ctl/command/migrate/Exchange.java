@@ -5,7 +5,7 @@ import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.run.Run;
 import java.io.PrintStream;
 
-/** The commands that exchange one member. They run on its machine, by hand or by a script. */
+/** Prints the commands that migrate one member. They are run on its machine, manually or by a script. */
 final class Exchange {
     private Exchange() {}
 
@@ -36,7 +36,7 @@ final class Exchange {
         }
     }
 
-    /** Free disk, like flags and the files of certificates, can be seen on the member's machine only. */
+    /** Free disk space, like flags and certificate files, can be checked only on the member's machine. */
     private static String roomCheck(long bytes) {
         return "df -Pk /var/lib | awk 'NR == 2 && $4 < " + Math.ceilDiv(bytes, 1024)
                 + " { print \"too little free disk\"; exit 1 }'";

@@ -11,13 +11,13 @@ import java.util.function.ToLongFunction;
 /**
  * The hashes of all members at one revision.
  *
- * @param failures a line for each member that has told none
+ * @param failures one line for each member that returned no hash
  */
 record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
-    /** A compaction that passes meanwhile spoils one attempt. */
+    /** A concurrent compaction can invalidate an attempt. */
     private static final int ATTEMPTS = 3;
 
-    /** Returns why the members cannot be said to have the same data. */
+    /** Returns the reasons why the members' data cannot be confirmed to be equal. */
     static List<String> obstacles(Run run, List<Seen> members) {
         HashComparison comparison = of(run, members);
         for (int i = 1; i < ATTEMPTS && !comparison.isPossible(); i++) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code migrate-cluster}: leads through the exchange of a cluster's members, one at a time. It changes nothing itself.
- * What has been done it sees from the members, so it can be ended and begun again at any time.
+ * {@code migrate-cluster}: guides the operator through migrating a cluster, one member at a time. It changes nothing
+ * itself and derives the progress from the members, so it can be stopped and restarted at any time.
  */
 public final class MigrateClusterCommand {
     private static final long LOOK_SECONDS = 1;
@@ -81,7 +81,7 @@ public final class MigrateClusterCommand {
         }
     }
 
-    /** Until the member is what it is to be, and nothing else is wrong. */
+    /** Waits until the member runs the target program and all checks pass. */
     private static void await(Run run, Survey before, long member, Program wanted, Duration patience) {
         run.out().println("Waiting until it serves as " + wanted.text + " ...");
         long end = System.nanoTime() + patience.toNanos();

@@ -15,8 +15,8 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the certificate that a member shows to other members. Their connections outlive it, so a cluster can look
- * healthy although no member that is stopped could come back.
+ * Inspects a member's peer certificate. Established connections outlive the certificate, so a cluster can look healthy
+ * although a stopped member could not reconnect.
  */
 final class PeerCertificate implements X509TrustManager {
     private static final int PATIENCE_MILLIS = 2000;
@@ -25,7 +25,10 @@ final class PeerCertificate implements X509TrustManager {
 
     private PeerCertificate() {}
 
-    /** Returns the fault of the certificate at a URL; none where no certificate can be seen from here. */
+    /**
+     * Returns an error if the certificate at a URL is outside its validity period, or empty if it is valid or
+     * unreachable.
+     */
     static Optional<String> fault(String url, Instant now) {
         X509Certificate certificate = url.startsWith("https:") ? at(url) : null;
         if (certificate == null) {
@@ -44,7 +47,7 @@ final class PeerCertificate implements X509TrustManager {
         try {
             observer.beginHandshake(URI.create(url));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            // The handshake never succeeds. Ports for members are often closed to operators, which is no fault.
+            // The handshake always fails. An unreachable peer port is not an error; operators often lack access.
         }
         return observer.shown;
     }

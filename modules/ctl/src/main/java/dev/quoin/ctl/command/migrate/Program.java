@@ -7,11 +7,11 @@ import dev.quoin.protocol.health.HealthCheckRequest;
 import dev.quoin.protocol.health.HealthCheckResponse;
 import dev.quoin.protocol.method.EtcdMethods;
 
-/** What a member is. */
+/** The server program that a member runs. */
 public enum Program {
-    /** An etcd. */
+    /** The member runs etcd. */
     ETCD("etcd"),
-    /** A Quoin, which says that it is one where it is asked for the health of a service of this name. */
+    /** The member runs Quoin, which is detected by a health check for a service of this name. */
     QUOIN("quoin");
 
     final String text;
@@ -20,7 +20,7 @@ public enum Program {
         this.text = text;
     }
 
-    /** Asks a member. */
+    /** Detects the program that a member runs. */
     public static Program of(Client client, Run run) throws RpcException {
         HealthCheckRequest request =
                 HealthCheckRequest.newBuilder().setService(QUOIN.text).build();

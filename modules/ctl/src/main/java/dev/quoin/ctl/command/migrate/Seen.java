@@ -18,10 +18,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member as it was seen at one moment.
+ * A member's observed state.
  *
- * @param program null where it did not answer
- * @param error why it did not; else empty
+ * @param program null if the member did not respond
+ * @param error the reason if it did not respond, otherwise empty
  */
 record Seen(Member member, @Nullable Program program, StatusResponse status, String error) {
     static Seen of(Run run, Member member) {
@@ -59,7 +59,7 @@ record Seen(Member member, @Nullable Program program, StatusResponse status, Str
         return status.getLeader() == member.getID() && program != null;
     }
 
-    /** How people know it. */
+    /** Returns the member's name and ID for display. */
     String name() {
         String name = member.getName().isEmpty() ? "a member without a name" : Raw.ofText(member.getName());
         return name + " (" + Long.toHexString(member.getID()) + ")";

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The system that starts and stops members. Its commands are those of docs/migration.md. */
 enum Supervisor {
-    /** A service each for etcd and for Quoin, which have data directories of their own. */
+    /** Separate services for etcd and Quoin, each with its own data directory. */
     SYSTEMD {
         @Override
         String settingsCheck() {
@@ -28,7 +28,7 @@ enum Supervisor {
                             "systemctl start etcd");
         }
     },
-    /** One static pod, whose manifest names the data directory of both. */
+    /** A static pod that uses the same data directory path for both programs. */
     KUBEADM {
         @Override
         String settingsCheck() {
@@ -55,9 +55,13 @@ enum Supervisor {
         }
     };
 
-    /** Returns the command by which Quoin reads the member's flags and certificates, while etcd still runs. */
+    /** Returns the command that checks the member's flags and certificates with Quoin while etcd still runs. */
     abstract String settingsCheck();
 
-    /** @param version of an etcd that is to run, without the last number */
+    /**
+     * Returns the commands that switch a member to the wanted program.
+     *
+     * @param version the target etcd version, as major.minor
+     */
     abstract List<String> commands(Program wanted, String version);
 }

@@ -17,9 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All members at one moment, and what stands in the way of exchanging one of them. */
+/** The observed state of all members, and the checks that must pass before one is migrated. */
 record Survey(List<Seen> members) {
-    /** So many entries a member may be behind while clients write. */
+    /** The number of entries by which a member may lag while clients write. */
     private static final long MOST_LAG = 1000;
 
     private static final String KNOWN = "3\\.[567]\\..*";
@@ -38,13 +38,13 @@ record Survey(List<Seen> members) {
         }
     }
 
-    /** Asks the same members again, each at its own URLs: the endpoint that listed them may be the one that is away. */
+    /** Queries the same members again at their own URLs, because the endpoint that listed them may be down. */
     Survey again(Run run) {
         return new Survey(
                 members.stream().map(seen -> Seen.of(run, seen.member())).toList());
     }
 
-    /** Who is to be exchanged next, or null: the leader last, as its clients and the others notice it most. */
+    /** Returns the next member to migrate, or null. The leader is last, because its restart is the most disruptive. */
     @Nullable
     Seen next(Program wanted) {
         return members.stream()
@@ -54,7 +54,7 @@ record Survey(List<Seen> members) {
                 .orElse(null);
     }
 
-    /** What must be put right first, a line each. */
+    /** Returns one line for each problem that blocks the migration. */
     List<String> obstacles(Run run) {
         List<String> found = new ArrayList<>();
         long committed = members.stream()
@@ -100,7 +100,7 @@ record Survey(List<Seen> members) {
                 .toList();
     }
 
-    /** Returns the version of the oldest etcd that runs, or else that of the cluster, without the last number. */
+    /** Returns the oldest running etcd version, or else the cluster's version, as major.minor. */
     String etcdVersion() {
         return members.stream()
                 .map(seen -> seen.isA(Program.ETCD)

@@ -1,4 +1,4 @@
-/** Exchanges the members of a running cluster: etcds for Quoins, and back. */
+/** Migrates the members of a running cluster from etcd to Quoin and back. */
 @NullMarked
 package dev.quoin.ctl.command.migrate;
 

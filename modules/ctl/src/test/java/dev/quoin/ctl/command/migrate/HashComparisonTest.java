@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 
 class HashComparisonTest {
     @Test
-    void equalHashesOfAllStandInNoWay() {
+    void equalHashesAllowMigration() {
         assertThat(obstacles(hash(7, 3), hash(7, 3))).isEmpty();
     }
 
     @Test
-    void differentHashesDo() {
+    void differentHashesBlockMigration() {
         assertThat(obstacles(hash(7, 3), hash(8, 3))).singleElement().asString().contains("different hashes");
     }
 
