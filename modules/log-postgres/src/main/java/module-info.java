@@ -1,4 +1,4 @@
-/** A table of PostgreSQL as the log of a cluster. A plugin: it provides, and exports nothing. */
+/** A shared log in a PostgreSQL table. A plugin module: it provides a service and exports nothing. */
 module dev.quoin.log.postgres {
     requires static org.jspecify;
     requires dev.quoin.api;

@@ -3,19 +3,19 @@ package dev.quoin.log.postgres;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The notification by which an appender tells all readers that a table is durable up to a position.
+ * An appender's notification to all readers that a table is durable up to a position.
  *
- * @param table its OID. Tables of one name in several schemas share their channel
+ * @param table the table's OID, needed because same-named tables in different schemas share a channel
  */
 record Announcement(long table, long position) {
-    /** Says that there may be records, and nothing about their safety. */
+    /** Signals that there may be new records, without confirming that they are durable. */
     static final String UNCONFIRMED = "";
 
     String payload() {
         return table + " " + position;
     }
 
-    /** Returns null for a notification that promises nothing. */
+    /** Returns null if the notification does not confirm a position. */
     static @Nullable Announcement parse(String payload) {
         int blank = payload.indexOf(' ');
         try {

@@ -13,14 +13,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Puts together the appends that wait, and adds their records as one. For one thread. */
+/** Batches queued appends into one statement. Not thread-safe. */
 final class Appender {
     /** Beyond it, larger statements save nothing. */
     private static final long ENOUGH_BYTES = 4 << 20;
 
     /**
-     * One round trip. Each statement sees what was committed when it begins, so the last position is looked up after
-     * the lock was taken, and not with it. A table without rows gives no position.
+     * Appends in one round trip. A statement sees the commits that precede its start, so the lock is taken in a
+     * separate statement before the last position is read. An empty table yields no position.
      */
     private static final String APPEND = """
             BEGIN;
@@ -37,7 +37,7 @@ final class Appender {
 
     private static final String ANNOUNCE = "SELECT pg_notify('%s', ?)";
 
-    /** The results of the statements before the one that tells. */
+    /** The number of results to skip before that of the insert. */
     private static final int RESULTS_BEFORE = 2;
 
     private final Database database;
@@ -61,7 +61,7 @@ final class Appender {
         waiting.add(append);
     }
 
-    /** Appends all that waits. */
+    /** Writes all queued appends. */
     void flush() {
         while (!waiting.isEmpty()) {
             List<Append> group = new ArrayList<>();
@@ -94,13 +94,13 @@ final class Appender {
         announce(connection, new Announcement(before.table(), last));
     }
 
-    /** A transaction of its own: the one that confirms would also notify when its wait is cut short. */
+    /** Uses a separate transaction, because the confirming one would notify even if its wait were interrupted. */
     private void announce(Connection connection, Announcement durable) {
         try (PreparedStatement statement = connection.prepareStatement(announce)) {
             statement.setString(1, tuning.announce() ? durable.payload() : Announcement.UNCONFIRMED);
             statement.execute();
         } catch (SQLException e) {
-            // Readers find the records with the next append, or when their patience ends.
+            // Readers find the records after the next append or when their wait times out.
             link.drop();
         }
     }
@@ -113,7 +113,7 @@ final class Appender {
         }
     }
 
-    /** Returns the table, and the position behind which the records are. */
+    /** Returns the table's OID and the last position before the new records. */
     private Announcement insert(Connection connection, List<Append> group) {
         long known = group.stream().mapToLong(Append::known).max().orElse(0);
         byte[][] records =
@@ -128,7 +128,7 @@ final class Appender {
         }
     }
 
-    /** On the same connection, because another one may lead to another server. */
+    /** Uses the same connection, because a new one might reach a different server. */
     private void confirm(Connection connection) {
         try {
             durability.confirm(connection, Reason.TIMEOUT);

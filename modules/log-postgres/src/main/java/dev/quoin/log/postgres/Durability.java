@@ -10,11 +10,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 
-/** Whether the database keeps what it commits, and the wait until it does. */
+/** Checks that the database is configured for durable commits, and waits for commits to become durable. */
 final class Durability {
     /**
-     * The message is a record in the database's own log, without which nothing would be waited for. The condition is
-     * asked again afterwards, because the wait also ends when somebody takes the standbys out of the settings.
+     * The message writes a WAL record, without which the commit would not wait. The condition is checked again
+     * afterwards, because removing the standbys from the settings also ends the wait.
      */
     private static final String CONFIRM = """
             BEGIN;
@@ -28,9 +28,9 @@ final class Durability {
     private final String confirm;
 
     /**
-     * For one database.
+     * Creates the checks for a database.
      *
-     * @param oneCopy whether the operator has said that one copy is enough
+     * @param oneCopy whether the operator accepts a database without synchronous standbys
      */
     Durability(Database database, boolean oneCopy) {
         this.database = database;
@@ -47,7 +47,7 @@ final class Durability {
         return condition;
     }
 
-    /** Returns what to say when the condition does not hold. */
+    /** Returns the error for a database that does not meet the condition. */
     ClusterException unfit() {
         return unfit(Reason.UNSUPPORTED);
     }
@@ -60,9 +60,9 @@ final class Durability {
     }
 
     /**
-     * Asks once.
+     * Checks the condition once.
      *
-     * @throws ClusterException when the condition does not hold
+     * @throws ClusterException if it does not hold
      */
     void require(Connection connection) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement("SELECT " + condition)) {
@@ -74,10 +74,10 @@ final class Durability {
     }
 
     /**
-     * Waits until all that was committed before is durable, on the synchronous standbys too. To give this up loses
-     * nothing, because it commits nothing itself.
+     * Waits until all earlier commits are durable, including on the synchronous standbys. Aborting the wait is safe,
+     * because this transaction writes no rows.
      *
-     * @throws ClusterException with this reason, when nothing is certain
+     * @throws ClusterException with the given reason, if durability could not be confirmed
      */
     void confirm(Connection connection, Reason unsure) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(confirm)) {

@@ -10,8 +10,8 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
 /**
- * The last position that is known to be durable. It holds for one connection, because another one may lead to another
- * server. For one thread.
+ * The last position known to be durable. Valid for one connection only, because a new one might reach a different
+ * server. Not thread-safe.
  */
 final class DurableEnd {
     private static final String TAIL = "SELECT position, tableoid FROM %s ORDER BY position DESC LIMIT 1";
@@ -23,7 +23,7 @@ final class DurableEnd {
     private final int patienceMillis;
     private long table;
     private long position;
-    /** True while the table may have records that nobody will announce. */
+    /** True while the table may have records that will not be announced. */
     private boolean doubtful = true;
 
     DurableEnd(Database database, Connection connection, LogTable table, Durability durability) {
@@ -31,7 +31,7 @@ final class DurableEnd {
         this.connection = connection;
         this.durability = durability;
         this.tail = TAIL.formatted(table.name());
-        // Half of it, so that a server that has vanished is noticed by the question that follows.
+        // Half the timeout, so that the following query detects a dead server in time.
         this.patienceMillis = (int) database.patience().toMillis() / 2;
     }
 
@@ -39,15 +39,15 @@ final class DurableEnd {
         return connection.equals(other);
     }
 
-    /** The table does not hold what was announced. */
+    /** Resets the position, because the table lacks the announced records. */
     void forget() {
         position = 0;
         doubtful = true;
     }
 
-    /** Waits until something behind a position is durable, and returns up to where. */
+    /** Waits until a record after the given position is durable, and returns the last durable position. */
     long awaitBehind(long after) throws SQLException {
-        // Without an end at this very position, records may have come and been announced long ago.
+        // If the known end is before this position, later records may have been announced long ago.
         doubtful |= position < after;
         while (position <= after) {
             if (doubtful) {
@@ -55,7 +55,7 @@ final class DurableEnd {
             } else {
                 listen();
                 if (position <= after && !doubtful) {
-                    // The announcement is old. Another one overtook it, or the log has lost records.
+                    // The announcement is stale: a newer one overtook it, or the log has lost records.
                     requireTail(after);
                 }
             }

@@ -9,19 +9,19 @@ import java.sql.Statement;
 import java.util.regex.Pattern;
 
 /**
- * The table of a log.
+ * The log's table.
  *
- * @param name its name, which is also that of the channel on which readers hear of appends
+ * @param name the name of the table and of its notification channel
  */
 record LogTable(String name) {
-    /** What needs no quotes. PostgreSQL cuts longer names. */
+    /** Identifiers that need no quoting. PostgreSQL truncates longer names. */
     private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_]{0,62}");
 
     private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('%s', 0))";
 
     /**
-     * Records are kept as they are, because they may be encrypted and are read once by each member. Those of up to a
-     * page stay in their row. Vacuum comes after a number of rows that does not grow with the table.
+     * Records are not compressed, because they may be encrypted and each member reads them only once. Records up to one
+     * page are stored inline. Autovacuum starts after a fixed number of rows, regardless of table size.
      */
     private static final String CREATE = """
             BEGIN;
@@ -35,9 +35,9 @@ record LogTable(String name) {
             COMMIT""";
 
     /**
-     * Checks the name.
+     * Validates the name.
      *
-     * @throws ConfigException when SQL would not take it as it is
+     * @throws ConfigException if it is not a plain SQL identifier
      */
     LogTable {
         if (!NAME.matcher(name).matches()) {
@@ -46,12 +46,12 @@ record LogTable(String name) {
         }
     }
 
-    /** Ends with the transaction. */
+    /** Returns the statement that takes the log's advisory lock until the transaction ends. */
     String lock() {
         return LOCK.formatted(name);
     }
 
-    /** Makes the table where there is none. One that is there stays as it is, also when somebody has emptied it. */
+    /** Creates the table if it does not exist. An existing table is left unchanged, even if it was emptied. */
     void create(Connection connection) throws SQLException {
         try (PreparedStatement there = connection.prepareStatement("SELECT to_regclass(?) IS NOT NULL")) {
             there.setString(1, name);

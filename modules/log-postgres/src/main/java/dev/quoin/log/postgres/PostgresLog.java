@@ -14,7 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-/** The log: one thread with one connection appends and trims, another one reads. */
+/** The PostgreSQL log. One thread appends and trims, and another reads; each has its own connection. */
 final class PostgresLog implements SharedLog {
     private static final int MOST_WAITING = 4096;
 
@@ -60,7 +60,7 @@ final class PostgresLog implements SharedLog {
         }
     }
 
-    /** Asks the database once whether it can keep a log. */
+    /** Connects and checks that the database is suitable for the log. */
     void check() throws SQLException {
         writing.connection();
     }

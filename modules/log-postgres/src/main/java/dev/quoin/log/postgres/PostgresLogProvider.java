@@ -73,7 +73,7 @@ public final class PostgresLogProvider implements SharedLogProvider {
         return log;
     }
 
-    /** Returns why the database cannot keep a log; null also when it is not reached. */
+    /** Returns why the database is unsuitable, or null if it is suitable or temporarily unreachable. */
     private static @Nullable ClusterException unfit(PostgresLog log, Database database) {
         try {
             log.check();

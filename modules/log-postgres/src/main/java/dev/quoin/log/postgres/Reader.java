@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what lies behind a position, and waits while nothing is durable there. For one thread. */
+/** Reads the records after a position, blocking until at least one is durable. Not thread-safe. */
 final class Reader {
     /** The sizes are summed up without fetching records that are kept outside of their rows. */
     private static final String READ = """
@@ -44,7 +44,7 @@ final class Reader {
         }
         LogBatch found = find(connection, after, durable.awaitBehind(after), maxBytes);
         while (found == null) {
-            // A trim has gone beyond that end, or the table has lost records.
+            // The log was trimmed past the known end, or the table has lost records.
             durable.forget();
             found = find(connection, after, durable.awaitBehind(after), maxBytes);
         }

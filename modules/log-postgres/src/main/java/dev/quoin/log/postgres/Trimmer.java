@@ -6,18 +6,18 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** Removes records, so many at a time that appends between do not wait long. */
+/** Deletes records in small batches, so that appends are not delayed for long. */
 final class Trimmer {
     private static final int ROWS = 10_000;
 
-    /** The first row is looked for only once in a trim: the way to it leads over rows that wait for vacuum. */
+    /** The first row is looked up only once per trim, because the scan passes dead rows that await vacuum. */
     private static final String BOUNDS = """
             SELECT (SELECT position FROM %1$s ORDER BY position LIMIT 1),
               least(?, (SELECT position FROM %1$s ORDER BY position DESC LIMIT 1))""";
 
     private static final String REMOVE = "DELETE FROM %s WHERE position >= ? AND position < ?";
 
-    /** The record that says that the log begins behind it. */
+    /** Empties a record to mark that the log begins after it. */
     private static final String MARK = "UPDATE %s SET record = '' WHERE position = ? AND record <> ''";
 
     private final Link link;
@@ -28,7 +28,7 @@ final class Trimmer {
         this.table = table;
     }
 
-    /** What is left to do: rows from one position on, up to another that is marked at the end. */
+    /** The remaining work: delete the rows from {@code first} to before {@code upTo}, then mark {@code upTo}. */
     record Rest(long first, long upTo) {
         private static final Rest NOTHING = new Rest(1, 0);
 
@@ -37,7 +37,7 @@ final class Trimmer {
         }
     }
 
-    /** Looks up which rows there are. */
+    /** Returns the range of rows to trim. */
     Rest begin(long upTo) throws SQLException {
         try (PreparedStatement bounds = link.connection().prepareStatement(BOUNDS.formatted(table.name()))) {
             bounds.setLong(1, upTo);
@@ -49,7 +49,7 @@ final class Trimmer {
         }
     }
 
-    /** Removes some rows. */
+    /** Deletes the next batch of rows. */
     Rest goOn(Rest rest) throws SQLException {
         long next = Math.min(rest.first + ROWS, rest.upTo);
         Connection connection = link.connection();

@@ -3,10 +3,10 @@ package dev.quoin.log.postgres;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. False switches one off; benchmarks/shared-log measures the cost.
+ * This module's optimizations. False disables one; benchmarks/shared-log measures the effect.
  *
- * @param announce an appender tells all readers what it has confirmed. They need no commits of their own; the records
- *     of an appender that dies before it has told are read with the next append
+ * @param announce an appender notifies readers of the position that it has confirmed, so they need no commits of their
+ *     own. If it dies before notifying, its records are read after the next append
  */
 record Tuning(boolean announce) {
     /** Reads the knobs. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A primary and a standby: what was acknowledged or read is on both. */
+/** Tests that every acknowledged or read record is on both the primary and the standby. */
 class DurabilityTest {
     private static final Map<String, String> SYNCHRONOUS = Map.of("synchronous_standby_names", "standby");
 
@@ -69,10 +69,10 @@ class DurabilityTest {
         }
     }
 
-    /** As members of the first release notify, and as those of a table with the same name in another schema do. */
+    /** Such notifications come from the first release, and from a table of the same name in another schema. */
     @ParameterizedTest
     @ValueSource(strings = {"", "1 2"})
-    void aNotificationThatPromisesNothingIsNotTrusted(String payload) {
+    void ignoresUnconfirmedNotification(String payload) {
         try (PostgresServer primary = primary(SYNCHRONOUS);
                 PostgresServer standby = primary.standby("standby");
                 Client client = new Client(1, twoCopies(primary, "10m"));
@@ -94,10 +94,10 @@ class DurabilityTest {
         return "SELECT count(*) = " + sessions + " FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
     }
 
-    /** PostgreSQL reports such commits as done. */
+    /** PostgreSQL reports such commits as successful. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anAppendWhoseWaitIsCutShortIsNotAcknowledged(boolean cancelled) {
+    void doesNotAcknowledgeAppendAfterInterruptedWait(boolean cancelled) {
         try (PostgresServer primary = primary(SYNCHRONOUS);
                 PostgresServer standby = primary.standby("standby");
                 Client client = new Client(1, twoCopies(primary, "10m"));
@@ -119,7 +119,7 @@ class DurabilityTest {
 
     /** Each would take up one of the server's connections until a standby is back. */
     @Test
-    void whatWaitsBehindBrokenConnectionsDoesNotAddUp() {
+    void terminatesSessionsOfBrokenConnections() {
         try (PostgresServer primary = primary(SYNCHRONOUS);
                 PostgresServer standby = primary.standby("standby");
                 Client client = new Client(1, twoCopies(primary, "2s"));
@@ -133,7 +133,7 @@ class DurabilityTest {
     }
 
     @Test
-    void aDatabaseThatStopsReplicatingTakesNothing() {
+    void rejectsAppendsWhenReplicationIsDisabled() {
         try (PostgresServer primary = primary(SYNCHRONOUS);
                 PostgresServer standby = primary.standby("standby");
                 Client client = new Client(1, twoCopies(primary, "10m"));
@@ -152,7 +152,7 @@ class DurabilityTest {
     private static void nameStandbys(PostgresServer primary, Sql sql, String names) {
         primary.set("synchronous_standby_names", names);
         sql.awaitTrue("SELECT current_setting('synchronous_standby_names') = '" + names + "'");
-        // The server tells its sessions one after the other, and takes a new one only when it has told all.
+        // The server accepts a new session only after it has signaled all existing ones.
         new Sql(primary).close();
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The primary is gone and the standby takes over, with all records or without the last ones. */
+/** Tests failover to a standby, with and without loss of the last records. */
 class FailoverTest {
     @TempDir
     Path folder;
@@ -47,7 +47,7 @@ class FailoverTest {
         return new Client(member, Client.config(folder, primary.endpoint() + "," + standby.endpoint()));
     }
 
-    /** Asks as an engine does: again where certainly nothing has happened. */
+    /** Retries, as an engine does, after failures that certainly had no effect. */
     private static <T> T untilReached(Supplier<CompletableFuture<T>> question) {
         while (true) {
             try {
@@ -62,7 +62,7 @@ class FailoverTest {
     }
 
     @Test
-    void whatWasAcknowledgedIsThereAndTheLogGoesOn() {
+    void keepsAcknowledgedRecordsAfterFailover() {
         primary.set("synchronous_standby_names", "standby");
         try (Client client = client(1);
                 Sql sql = new Sql(primary)) {
@@ -78,7 +78,7 @@ class FailoverTest {
     }
 
     @Test
-    void aLogThatLostRecordsIsNotReadOn() {
+    void stopsReadingAfterRecordLoss() {
         try (Client client = client(1);
                 Sql sql = new Sql(primary)) {
             result(client.append(0, "a", "b"));

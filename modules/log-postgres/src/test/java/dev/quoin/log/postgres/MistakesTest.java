@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What operators are told. */
+/** Tests the error messages for operator mistakes. */
 class MistakesTest {
     @TempDir
     static Path folder;
@@ -60,7 +60,7 @@ class MistakesTest {
     }
 
     @Test
-    void aWrongPasswordIsRefusedAndNotRepeated() throws IOException {
+    void rejectsWrongPasswordWithoutPrintingIt() throws IOException {
         Path file = Files.writeString(folder.resolve("wrong"), "secret");
         assertRefused(with("password-file", file.toString()), "--postgres-url", "password authentication failed");
         assertRefused(with("password-file", folder.resolve("none").toString()), "cannot read the password in", "none");

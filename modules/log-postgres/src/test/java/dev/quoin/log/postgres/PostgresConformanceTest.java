@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The kit on a real PostgreSQL; {@link PostgresPrograms} says where it is looked for. */
+/** Runs the conformance kit against a real PostgreSQL server, located by {@link PostgresPrograms}. */
 class PostgresConformanceTest extends SharedLogConformance {
     @TempDir
     static Path folder;

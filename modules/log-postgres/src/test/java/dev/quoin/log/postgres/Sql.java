@@ -9,7 +9,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** What an administrator sees and does in the database. */
+/** Direct SQL access to the database, as an administrator has. */
 final class Sql implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final long PAUSE_NANOS = 10_000_000;
@@ -35,7 +35,7 @@ final class Sql implements AutoCloseable {
         }
     }
 
-    /** Asks until the answer is true. */
+    /** Polls a query until it returns true. */
     void awaitTrue(String question) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!isTrue(question)) {

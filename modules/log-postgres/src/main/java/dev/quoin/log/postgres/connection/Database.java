@@ -16,25 +16,25 @@ import java.util.stream.IntStream;
 import org.postgresql.Driver;
 
 /**
- * Where the database is, and who asks it.
+ * The database's address and credentials.
  *
- * @param url in the driver's notation, without a password
- * @param place hosts, ports and name, for messages
- * @param user the name to log in by; the driver's choice where there is none
- * @param passwordFile holds the password. It is read for each connection, because passwords are renewed.
- * @param patience how long an answer may take until the connection counts as broken
+ * @param url the JDBC URL, without a password
+ * @param place hosts, ports and database name, for messages
+ * @param user the login name, or empty for the driver's default
+ * @param passwordFile the password file, read for each connection so that passwords can be rotated
+ * @param patience the response timeout, after which a connection counts as broken
  */
 public record Database(
         String url, String place, Optional<String> user, Optional<Path> passwordFile, Duration patience) {
     private static final String SCHEME = "jdbc:postgresql://";
 
-    /** What SQL calls a user who is not let in. */
+    /** The SQLSTATE for invalid authorization. */
     private static final String NOT_LET_IN = "28000";
 
     /**
-     * Reads the URL.
+     * Parses the URL.
      *
-     * @throws ConfigException when it is none, or holds a password, which is then not repeated
+     * @throws ConfigException if it is invalid or contains a password; the message never includes the password
      */
     public static Database of(String url, Optional<String> user, Optional<Path> passwordFile, Duration patience) {
         Properties parts = url.startsWith(SCHEME) ? Driver.parseURL(url, new Properties()) : null;
@@ -59,7 +59,7 @@ public record Database(
     /**
      * Connects to the primary.
      *
-     * @param client by which the database lists the connection
+     * @param client the connection's application name
      */
     Connection connect(String client) throws SQLException {
         String seconds = String.valueOf(patience.toSeconds());
@@ -69,15 +69,15 @@ public record Database(
         how.setProperty("socketTimeout", seconds);
         how.setProperty("tcpKeepAlive", "true");
         how.setProperty("targetServerType", "primary");
-        // The driver would otherwise take a former primary for the present one for ten seconds.
+        // By default the driver would treat a former primary as current for 10 s.
         how.setProperty("hostRecheckSeconds", "1");
-        // The detail of a refused statement has the values of its row, which are commands of clients.
+        // Error details include row values, which are client commands.
         how.setProperty("logServerErrorDetail", "false");
         user.ifPresent(name -> how.setProperty("user", name));
         if (passwordFile.isPresent()) {
             how.setProperty("password", password(passwordFile.get()));
         }
-        // Not by DriverManager, which does not see the drivers of plugins.
+        // DriverManager cannot see the drivers of plugins.
         Connection connection = new Driver().connect(url, how);
         if (connection == null) {
             throw new SQLException("the driver does not take the URL");
@@ -98,7 +98,7 @@ public record Database(
         return new ClusterException(reason, "PostgreSQL at " + place + ": " + what);
     }
 
-    /** What the database or the driver said, as a failure that names the database. */
+    /** Wraps a database or driver error in an exception that names the database. */
     public ClusterException failure(Reason reason, SQLException cause) {
         String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("no answer");
         return new ClusterException(reason, "PostgreSQL at " + place + ": " + said, cause);

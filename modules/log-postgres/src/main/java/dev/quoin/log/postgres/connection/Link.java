@@ -9,13 +9,13 @@ import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection, made when it is needed and given up after each failure. One thread uses it; any thread may close it,
- * which ends whatever the other one waits for.
+ * A connection that is opened lazily and dropped after any failure. One thread uses it. Any thread may close it, which
+ * aborts a blocked call.
  */
 public final class Link implements AutoCloseable {
     /**
-     * A client that vanishes in the middle of a statement may hold the lock of the log, which all others wait for. So
-     * the server has to notice soon.
+     * A client that dies during a statement may hold the log's lock and block all others, so the server must detect
+     * dead clients quickly.
      */
     private static final String SESSION = """
             SET default_transaction_isolation = 'read committed';
@@ -26,7 +26,9 @@ public final class Link implements AutoCloseable {
             SET tcp_keepalives_interval = 1;
             SET tcp_keepalives_count = 3""";
 
-    /** What was left waiting behind a broken connection would take up the server's connections one after the other. */
+    /**
+     * Terminates this client's earlier sessions. Those left blocked would gradually exhaust the server's connections.
+     */
     private static final String END_FORMER = """
             SELECT pg_terminate_backend(pid) FROM pg_stat_activity
             WHERE application_name = ? AND usename = current_user AND pid <> pg_backend_pid()""";
@@ -37,16 +39,16 @@ public final class Link implements AutoCloseable {
     private volatile @Nullable Connection connection;
     private volatile boolean closed;
 
-    /** What a user of connections does with each new one. */
+    /** Initializes each new connection. */
     public interface Preparation {
-        /** Prepares the connection; it is given up when this throws. */
+        /** Prepares the connection, which is dropped if this throws. */
         void prepare(Connection connection) throws SQLException;
     }
 
     /**
-     * Connects at the first use.
+     * Creates a link that connects on first use.
      *
-     * @param client by which the database lists the connection; nobody else may use the name
+     * @param client the connection's application name, which must be unique
      */
     public Link(Database database, String client, Preparation preparation) {
         this.database = database;
@@ -63,7 +65,7 @@ public final class Link implements AutoCloseable {
         requireOpen();
         open = database.connect(client);
         connection = open;
-        // Whoever closed the link meanwhile did not see this connection.
+        // A concurrent close may have missed this connection.
         requireOpen();
         begin(open);
         return open;
@@ -89,21 +91,21 @@ public final class Link implements AutoCloseable {
         }
     }
 
-    /** Gives the connection up. */
+    /** Aborts the connection. */
     public void drop() {
         Connection open = connection;
         connection = null;
         if (open != null) {
             try {
-                // Closing would wait for a thread that waits for an answer.
+                // close() would block while another thread waits for a response.
                 open.abort(Runnable::run);
             } catch (SQLException e) {
-                // It is given up in any case.
+                // The connection is discarded either way.
             }
         }
     }
 
-    /** Gives the connection up after a failure, and returns what to say of it. */
+    /** Drops the connection after a failure and returns the exception to report. */
     public ClusterException failure(Reason reason, SQLException cause) {
         drop();
         return closed ? database.failure(Reason.STOPPED, "the log is closed") : database.failure(reason, cause);

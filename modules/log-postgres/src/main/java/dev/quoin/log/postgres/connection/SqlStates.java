@@ -3,14 +3,14 @@ package dev.quoin.log.postgres.connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 
-/** What the codes of SQL say about a failure. */
+/** Classifies failures by SQLSTATE. */
 public final class SqlStates {
     private SqlStates() {}
 
-    /** Whether the statement may have had its effect all the same, because nobody said that it had none. */
+    /** Returns true if the statement may have taken effect despite the failure. */
     public static boolean isUnsure(SQLException failure) {
         String state = failure.getSQLState();
-        // 08 stands for broken connections, 57 for servers that end.
+        // Class 08 is a connection failure, and class 57 a server shutdown or other intervention.
         return state == null || state.startsWith("08") || state.startsWith("57");
     }
 
@@ -19,9 +19,9 @@ public final class SqlStates {
         return "01000".equals(warning.getSQLState());
     }
 
-    /** Whether the same may work later, without a change of the configuration. */
+    /** Returns true if a retry may succeed without a configuration change. */
     public static boolean mayPass(SQLException failure) {
-        // 53 stands for a lack of connections, memory or space.
+        // Class 53 is a lack of connections, memory or disk space.
         return isUnsure(failure) || String.valueOf(failure.getSQLState()).startsWith("53");
     }
 }

@@ -1,4 +1,4 @@
-/** Connections to the database: how they are made, what is asked of it first, and what its failures mean to a log. */
+/** Opens and initializes database connections, and classifies their failures. */
 @NullMarked
 package dev.quoin.log.postgres.connection;
 
