@@ -1,4 +1,4 @@
-/** A topic of Apache Kafka as the log of a cluster. A plugin: it provides, and exports nothing. */
+/** A shared log in a Kafka topic. A plugin module: it provides a service and exports nothing. */
 module dev.quoin.log.kafka {
     requires static org.jspecify;
     requires dev.quoin.api;

@@ -86,7 +86,7 @@ final class KafkaLog implements SharedLog {
         return brokers.failure(Reason.IO, "more than " + MOST_WAITING + " requests wait for it");
     }
 
-    /** After the end, Kafka's clients fail in many ways, and callers want one. */
+    /** Reports every failure after close as STOPPED, because Kafka's clients then fail in various ways. */
     private <T> Completion<T> orStopped(Completion<T> done) {
         return new Completion<>() {
             @Override

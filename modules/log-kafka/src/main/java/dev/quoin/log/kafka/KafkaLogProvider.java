@@ -18,7 +18,10 @@ import java.util.logging.Logger;
 
 /** A topic of Apache Kafka as the log of a cluster. */
 public final class KafkaLogProvider implements SharedLogProvider {
-    /** Kafka's clients write down all their settings at each start. Kept here, because the JDK forgets loggers. */
+    /**
+     * Kafka's clients log all their settings at startup. This reference keeps the logger and its level from being
+     * garbage collected.
+     */
     private static final Logger CLIENTS = Logger.getLogger("org.apache.kafka");
 
     /** For the service loader. */

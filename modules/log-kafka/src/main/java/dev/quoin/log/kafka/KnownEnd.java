@@ -7,7 +7,7 @@ import dev.quoin.log.kafka.client.Brokers;
 import dev.quoin.log.kafka.client.Topic;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The greatest position that this client has read or was told. Any thread may use it. */
+/** The highest position that this client has read or seen acknowledged. Thread-safe. */
 final class KnownEnd {
     private final Brokers brokers;
     private final Topic topic;
@@ -22,7 +22,7 @@ final class KnownEnd {
         position.accumulateAndGet(known, Math::max);
     }
 
-    /** Returns a completion that learns the position before it hands it on. */
+    /** Wraps a completion so that the acknowledged position is recorded first. */
     Completion<Long> learning(Completion<Long> done) {
         return new Completion<>() {
             @Override
@@ -38,7 +38,7 @@ final class KnownEnd {
         };
     }
 
-    /** Asks Kafka only for what this client does not know itself. */
+    /** Checks that the topic has reached a position. Queries Kafka only if it is beyond the known end. */
     void require(long known) {
         if (known > position.get()) {
             long end = topic.end();

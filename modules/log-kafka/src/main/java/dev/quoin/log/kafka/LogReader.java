@@ -18,20 +18,20 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Reads by Kafka's consumer. For one thread, but for {@link #wake}. */
+/** Reads with Kafka's consumer. Not thread-safe, except for {@link #wake}. */
 final class LogReader implements AutoCloseable {
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
     private final Brokers brokers;
     private final Topic topic;
     private final KnownEnd knownEnd;
-    /** What Kafka gave beyond the limit of a read. */
+    /** Fetched records that exceeded the size limit of the last read. */
     private final ArrayDeque<ConsumerRecord<byte[], byte[]>> held = new ArrayDeque<>();
 
     private volatile @Nullable KafkaConsumer<byte[], byte[]> consumer;
     private volatile boolean closed;
 
-    /** The offset that the consumer gives next, or -1 when it has to be told. */
+    /** The next offset to return, or -1 if a seek is needed. */
     private long next = -1;
 
     LogReader(Brokers brokers, Topic topic, KnownEnd knownEnd) {
@@ -82,7 +82,7 @@ final class LogReader implements AutoCloseable {
         Duration patience = brokers.patience().dividedBy(2);
         ready.poll(patience).records(topic.partition()).forEach(held::add);
         if (held.isEmpty()) {
-            // A consumer waits for brokers that are away as for records. This fails instead.
+            // poll() does not fail while brokers are down. This call does.
             ready.endOffsets(Set.of(topic.partition()), patience);
         }
     }
@@ -101,7 +101,7 @@ final class LogReader implements AutoCloseable {
         return new LogBatch(first, records);
     }
 
-    /** The log has been trimmed beyond the position, or ends before it. */
+    /** Handles an out-of-range position: the log was trimmed past it or ends before it. */
     private LogBatch beginning(KafkaConsumer<byte[], byte[]> ready, long after) {
         TopicPartition partition = topic.partition();
         try {
@@ -120,7 +120,7 @@ final class LogReader implements AutoCloseable {
         }
     }
 
-    /** Ends a read that waits. */
+    /** Interrupts a blocked read. */
     void wake() {
         closed = true;
         KafkaConsumer<byte[], byte[]> made = consumer;

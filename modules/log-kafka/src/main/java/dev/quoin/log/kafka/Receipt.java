@@ -10,7 +10,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers what Kafka says of the records of one append, and answers the caller when all have been answered. */
+/** Collects Kafka's results for the records of one append, and completes the append when all have arrived. */
 final class Receipt implements Callback {
     private final Brokers brokers;
     private final long known;
@@ -49,7 +49,7 @@ final class Receipt implements Callback {
         answer();
     }
 
-    /** All else may have happened after a broker took the record. */
+    /** Returns true if the record was certainly rejected. Any other failure may occur after a broker accepted it. */
     private static boolean isRefusal(Exception failure) {
         return failure instanceof RecordTooLargeException || failure instanceof AuthorizationException;
     }

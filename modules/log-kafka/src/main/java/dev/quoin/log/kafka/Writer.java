@@ -14,8 +14,8 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands appends to Kafka's producer, which puts them together and tries again without a record landing twice. For one
- * thread, but for {@link #close}.
+ * Passes appends to Kafka's idempotent producer, which batches and retries them without duplicates. Not thread-safe,
+ * except for {@link #close}.
  */
 final class Writer implements AutoCloseable {
     private static final Duration FAREWELL = Duration.ofSeconds(2);
@@ -39,7 +39,7 @@ final class Writer implements AutoCloseable {
         waiting.add(new Append(known, records, done));
     }
 
-    /** Sends all that waits. While Kafka is away, all of it fails after one attempt. */
+    /** Sends all queued appends. If Kafka is unreachable, all fail after a single attempt. */
     void flush() {
         List<Append> appends = waiting;
         waiting = new ArrayList<>();
@@ -77,7 +77,7 @@ final class Writer implements AutoCloseable {
             try {
                 ready.send(new ProducerRecord<>(topic.partition().topic(), 0, null, record), receipt);
             } catch (KafkaException | IllegalStateException e) {
-                // After some failures a producer takes nothing more.
+                // Some failures leave the producer unusable.
                 receipt.onCompletion(null, e);
                 discard();
             }

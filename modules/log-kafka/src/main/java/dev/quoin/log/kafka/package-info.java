@@ -1,10 +1,10 @@
 /**
- * A log in one partition of a topic of Apache Kafka. The record at position n has the offset n - 1: a producer without
- * transactions leaves no gaps, and the topic's settings see to it that only the cluster removes records.
+ * A shared log in one partition of a Kafka topic. The record at position n has offset n - 1: a non-transactional
+ * producer leaves no gaps, and the topic's settings ensure that only the cluster deletes records.
  *
- * <p>Readers get a record once all replicas in sync have it, and {@code min.insync.replicas} says how many these are at
- * least. Kafka has no append with a condition. So each client remembers the last position that it has read or was told,
- * and asks for the end of the topic only where the cluster knows of a greater one.
+ * <p>Readers see a record once all in-sync replicas have it, of which there are at least {@code min.insync.replicas}.
+ * Kafka has no conditional append. Each client therefore remembers the highest position that it has read or seen
+ * acknowledged, and queries the end of the topic only if the cluster knows a higher one.
  */
 @NullMarked
 package dev.quoin.log.kafka;

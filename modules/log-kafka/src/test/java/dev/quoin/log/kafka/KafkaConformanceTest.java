@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The kit on a real Kafka; {@link KafkaPrograms} says where it is looked for. */
+/** Runs the conformance kit against a real Kafka broker, located by {@link KafkaPrograms}. */
 class KafkaConformanceTest extends SharedLogConformance {
     private static KafkaServer server;
     private static int number;

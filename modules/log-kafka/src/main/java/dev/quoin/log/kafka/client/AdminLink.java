@@ -10,7 +10,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
-/** Kafka's client for all but records, made when it is needed. Any thread may use it. */
+/** Kafka's admin client, created lazily. Thread-safe. */
 final class AdminLink implements AutoCloseable {
     private final Brokers brokers;
     private volatile @Nullable Admin made;
@@ -21,9 +21,9 @@ final class AdminLink implements AutoCloseable {
     }
 
     /**
-     * Waits for an answer.
+     * Runs a request and waits for the response.
      *
-     * @throws ClusterException with what Kafka said as its cause; {@code IO} when the same may work later
+     * @throws ClusterException with Kafka's error as its cause; the reason is {@code IO} if a retry may succeed
      */
     <T> T ask(Function<Admin, KafkaFuture<T>> question) {
         try {
@@ -48,7 +48,7 @@ final class AdminLink implements AutoCloseable {
             client = brokers.admin();
             made = client;
         }
-        // Whoever closed the link meanwhile did not see this client.
+        // A concurrent close may have missed this client.
         if (closed) {
             client.close(Duration.ZERO);
             throw brokers.failure(Reason.STOPPED, "the log is closed");
@@ -56,7 +56,7 @@ final class AdminLink implements AutoCloseable {
         return client;
     }
 
-    /** Ends what waits for an answer, too. */
+    /** Closes the client and aborts pending requests. */
     @Override
     public void close() {
         closed = true;

@@ -18,21 +18,21 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Where Kafka is, and the settings of its clients.
+ * Kafka's addresses and client settings.
  *
- * @param servers the brokers that are asked first
- * @param client by which the brokers list the clients
- * @param patience how long a request may take in all
- * @param others what the operator's file says besides, such as users and certificates
+ * @param servers the bootstrap brokers
+ * @param client the client ID
+ * @param patience the total timeout of a request
+ * @param others additional settings from the operator's file, such as credentials and certificates
  */
 public record Brokers(List<String> servers, String client, Duration patience, Map<String, String> others) {
     /** More than the largest record that a log takes. */
     private static final int MAX_REQUEST_BYTES = 17 << 20;
 
     /**
-     * Reads addresses and the file.
+     * Validates the addresses and reads the properties file.
      *
-     * @throws ConfigException when an address is none, or the file cannot be used
+     * @throws ConfigException if an address or the file is invalid
      */
     public static Brokers of(List<String> servers, String client, Duration patience, Optional<Path> file) {
         for (String server : servers) {
@@ -65,13 +65,13 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
         return all;
     }
 
-    /** Makes a client that looks after the topic. */
+    /** Creates an admin client. */
     public Admin admin() {
         Map<String, Object> settings = settings(Map.of("default.api.timeout.ms", (int) patience.toMillis()));
         return make(() -> Admin.create(settings));
     }
 
-    /** Makes a client that appends. */
+    /** Creates a producer. */
     public KafkaProducer<byte[], byte[]> producer() {
         int millis = (int) patience.toMillis();
         Map<String, Object> own = Map.of(
@@ -94,7 +94,7 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
         return make(() -> new KafkaProducer<>(settings(own), new ByteArraySerializer(), new ByteArraySerializer()));
     }
 
-    /** Makes a client that reads. */
+    /** Creates a consumer. */
     public KafkaConsumer<byte[], byte[]> consumer() {
         Map<String, Object> own = Map.of(
                 "default.api.timeout.ms",
@@ -112,7 +112,7 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
         return make(() -> new KafkaConsumer<>(settings(own), new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 
-    /** Names are looked up when a client is made, and may be unknown for a while. All else is wrong for good. */
+    /** Creating a client resolves host names, which may fail temporarily. All other failures are permanent. */
     private <T> T make(Supplier<T> client) {
         try {
             return client.get();
@@ -128,7 +128,7 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
         return new ClusterException(reason, "Kafka at " + String.join(",", servers) + ": " + what);
     }
 
-    /** What Kafka or its client said, as a failure that names the brokers. */
+    /** Wraps a Kafka error in an exception that names the brokers. */
     public ClusterException failure(Reason reason, Throwable cause) {
         String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("no answer");
         return new ClusterException(reason, String.valueOf(failure(reason, said).getMessage()), cause);

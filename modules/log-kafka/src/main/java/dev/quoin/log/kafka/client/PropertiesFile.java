@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** The operator's file of further settings, which has the secrets that no flag should hold. */
 final class PropertiesFile {
-    /** What the guarantees of the log rest on. */
+    /** Settings that the log's guarantees depend on and that the file must not override. */
     private static final Set<String> OURS = Set.of(
             "bootstrap.servers",
             "client.id",
@@ -29,7 +29,7 @@ final class PropertiesFile {
     /**
      * Reads the file.
      *
-     * @throws ConfigException when it cannot be read, or says what is not for it to say
+     * @throws ConfigException if it is unreadable or overrides a reserved setting
      */
     static Map<String, String> read(Path file) {
         Properties properties = new Properties();

@@ -16,7 +16,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** The topic of the log, which is made where there is none and examined before it is used. Any thread may use it. */
+/** The log's topic, which is created if it is missing and validated before use. Thread-safe. */
 public final class Topic implements AutoCloseable {
     private final Brokers brokers;
     private final TopicPartition partition;
@@ -26,9 +26,9 @@ public final class Topic implements AutoCloseable {
     private boolean examined;
 
     /**
-     * Names the topic, and does not ask for it yet.
+     * Creates a handle without contacting Kafka.
      *
-     * @param copies how many replicas must have a record before it counts
+     * @param copies the minimum number of in-sync replicas
      */
     public Topic(Brokers brokers, String name, short replicas, int copies) {
         this.brokers = brokers;
@@ -44,9 +44,9 @@ public final class Topic implements AutoCloseable {
     }
 
     /**
-     * Sees to it that the topic is there and keeps what it acknowledges; asks Kafka once only.
+     * Ensures that the topic exists and has safe settings. After the first success it does not contact Kafka.
      *
-     * @throws ClusterException {@code IO} when Kafka is not reached, {@code UNSUPPORTED} naming the settings
+     * @throws ClusterException {@code IO} if Kafka is unreachable, or {@code UNSUPPORTED} naming the unsafe settings
      */
     public synchronized void require() {
         if (examined) {
@@ -116,14 +116,14 @@ public final class Topic implements AutoCloseable {
                 .offset();
     }
 
-    /** Forgets records up to a position. */
+    /** Deletes the records up to a position. */
     public KafkaFuture<Void> trim(long upTo) {
         return admin.client()
                 .deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(upTo)))
                 .all();
     }
 
-    /** Ends what waits for an answer, too. */
+    /** Closes the admin client and aborts pending requests. */
     @Override
     public void close() {
         admin.close();

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * The settings without which a topic loses records, or takes no large ones.
+ * The settings without which a topic would lose records or reject large ones.
  *
- * @param copies how many replicas must have a record before it counts
+ * @param copies the minimum number of in-sync replicas
  */
 record TopicSettings(int copies) {
-    /** The largest record, and what Kafka adds. */
+    /** The largest record plus Kafka's overhead. */
     private static final long MESSAGE_BYTES = SharedLog.MAX_RECORD_BYTES + (64L << 10);
 
     /** Kafka frees whole segments only; larger ones would stay long after their records were trimmed. */
@@ -23,18 +23,18 @@ record TopicSettings(int copies) {
             "retention.bytes", "-1",
             "unclean.leader.election.enable", "false");
 
-    /** Returns what a new topic gets. */
+    /** Returns the settings for a new topic. */
     Map<String, String> forNew() {
         Map<String, String> all = new LinkedHashMap<>(EXACT);
         all.put("min.insync.replicas", String.valueOf(copies));
         all.put("max.message.bytes", String.valueOf(MESSAGE_BYTES));
         all.put("segment.bytes", String.valueOf(SEGMENT_BYTES));
-        // As producers send them, which is uncompressed: commands may be encrypted, and the plugin brings no codecs.
+        // Keep batches uncompressed, as producers send them: commands may be encrypted, and the plugin has no codecs.
         all.put("compression.type", "producer");
         return all;
     }
 
-    /** Returns what a topic should have in place of what it has; empty when all is well. */
+    /** Returns the settings that an existing topic must change, or an empty string. */
     String missing(Map<String, String> actual) {
         StringJoiner missing = new StringJoiner(", ");
         EXACT.forEach((name, wanted) -> {

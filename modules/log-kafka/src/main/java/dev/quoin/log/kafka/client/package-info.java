@@ -1,4 +1,4 @@
-/** Kafka's clients: their settings, what they fail with, and the topic that they need. */
+/** Kafka client settings, error mapping and topic management. */
 @NullMarked
 package dev.quoin.log.kafka.client;
 
