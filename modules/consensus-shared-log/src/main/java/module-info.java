@@ -1,6 +1,6 @@
 /**
- * Consensus on a log that is kept outside the cluster. A plugin: it provides, and exports nothing. The log is another
- * plugin's.
+ * Consensus on an external shared log, which another plugin supplies. A plugin module: it provides a service and
+ * exports nothing.
  */
 module dev.quoin.consensus.sharedlog {
     requires static org.jspecify;

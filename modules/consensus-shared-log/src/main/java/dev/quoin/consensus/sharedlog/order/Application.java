@@ -7,7 +7,7 @@ import dev.quoin.api.consensus.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Hands entries to the state machine, many at a time, and changes of members between them. */
+/** Applies entries to the state machine in batches, and membership changes between the batches. */
 final class Application {
     private final StateMachine machine;
     private List<Entry> entries = new ArrayList<>();
@@ -25,17 +25,17 @@ final class Application {
         return membership;
     }
 
-    /** Returns the last index that the state machine has. */
+    /** Returns the last applied index. */
     long applied() {
         return applied;
     }
 
-    /** Keeps an entry for the next {@link #flush}. */
+    /** Buffers an entry until the next {@link #flush}. */
     void add(long index, long term, byte[] command) {
         entries.add(new Entry(index, term, command));
     }
 
-    /** Returns the state machine's refusal, or an empty text. */
+    /** Applies a membership change. Returns the state machine's reason for rejecting it, or an empty string. */
     String change(long index, long term, MemberChange change) {
         flush();
         Membership after = Memberships.after(membership, change);
@@ -54,7 +54,7 @@ final class Application {
         }
     }
 
-    /** The state machine has another member's state. */
+    /** Reloads the membership and applied index after a snapshot was installed. */
     void replaced() {
         membership = machine.membership();
         applied = machine.appliedIndex();

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Checksums of the records that were read last. A log that fails over without its last records, and is written on,
- * shows other records at positions that were read before. Members that go on from there would have different data.
+ * Checksums of the most recently read records. If a log loses its last records in a failover and is then appended to,
+ * positions that were already read hold different records. Members that continued would diverge.
  */
 public final class History {
     private static final int SIZE = 1 << 12;
@@ -16,11 +16,11 @@ public final class History {
     private final int[] sums = new int[SIZE];
     private long last;
 
-    /** Notes what was read. */
+    /** Records the checksums of a batch. */
     public void add(LogBatch batch) {
         long at = batch.first();
         if (at != last + 1) {
-            // A snapshot has taken the place of what is missing in between.
+            // A snapshot has replaced the records in the gap.
             Arrays.fill(sums, 0);
         }
         for (byte[] record : batch.records()) {
@@ -29,7 +29,7 @@ public final class History {
         }
     }
 
-    /** Notes what a former process has read. */
+    /** Restores the checksum of the last record that was read before a restart. */
     public void resume(long position, int sum) {
         last = position;
         sums[place(position)] = sum;
@@ -42,7 +42,7 @@ public final class History {
     private static int sum(byte[] record) {
         CRC32C crc = new CRC32C();
         crc.update(record, 0, record.length);
-        // 0 stands for what is not known.
+        // 0 is reserved for an unknown checksum.
         return Math.max(1, (int) crc.getValue() & Integer.MAX_VALUE);
     }
 
@@ -52,9 +52,9 @@ public final class History {
     }
 
     /**
-     * Compares what another member has read with what this one has.
+     * Compares another member's checksum for a position with the local one.
      *
-     * @throws ClusterException {@code CORRUPT} when they have read different records
+     * @throws ClusterException {@code CORRUPT} if they differ
      */
     public void require(long position, int sum) {
         int own = at(position);

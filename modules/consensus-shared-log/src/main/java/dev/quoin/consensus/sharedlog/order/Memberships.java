@@ -5,7 +5,7 @@ import dev.quoin.api.consensus.Membership;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Configurations. No vote is ever held, so a change is one step and needs no joint configuration. */
+/** Membership helpers. There is no voting, so a change takes one step and needs no joint configuration. */
 public final class Memberships {
     private Memberships() {}
 
@@ -27,7 +27,7 @@ public final class Memberships {
                 learners.remove(member);
             }
             case UPDATE -> {
-                // Only what the state machine keeps of it changes.
+                // An update changes only the attributes that the state machine stores.
             }
         }
         return new Membership(voters, learners, Set.of(), Set.of(), false);

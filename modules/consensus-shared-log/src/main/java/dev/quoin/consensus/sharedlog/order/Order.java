@@ -14,7 +14,7 @@ import dev.quoin.consensus.sharedlog.record.RecordKind;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
 
-/** Carries records out, one after the other. */
+/** Applies the shared log's records in order. Runs on the apply thread. */
 public final class Order {
     private static final byte[] NO_COMMAND = {};
 
@@ -29,11 +29,11 @@ public final class Order {
     private long signs;
 
     /**
-     * Goes on from where the state machine is.
+     * Resumes from the state machine's applied index.
      *
-     * @param cluster the id of the cluster whose log this must be
+     * @param cluster the ID of the cluster that the log must belong to
      * @param self this process
-     * @param history has what is taken
+     * @param history the checksums of the records that were read
      */
     public Order(
             long cluster,
@@ -55,7 +55,7 @@ public final class Order {
         this.claim = place.now().claim();
     }
 
-    /** Returns where all this has led to. */
+    /** Returns the current progress. */
     public Progress progress() {
         Numbering numbering = place.now().numbering();
         return new Progress(
@@ -69,12 +69,12 @@ public final class Order {
     }
 
     /**
-     * Carries out what was read. Records that were carried out before are left out.
+     * Applies a batch, skipping records that are already applied.
      *
-     * @return false when the member's place was written in between: the rest follows from what is on the disk, and so
-     *     belongs into another task, for which this is to be called again
-     * @throws ClusterException {@code CORRUPT} for a record that nobody can carry out; all before it are
-     * @throws IOException when the disk refuses
+     * @return false if the checkpoint was written. The remaining records depend on that write, so the caller must call
+     *     this method again in a new task
+     * @throws ClusterException {@code CORRUPT} if a record cannot be applied; all earlier records have been applied
+     * @throws IOException if the disk write fails
      */
     public boolean take(LogBatch batch) throws IOException {
         long at = batch.first();
@@ -94,7 +94,7 @@ public final class Order {
         }
     }
 
-    /** Returns false when the place was written, and the record is to be taken again. */
+    /** Returns false if the checkpoint was written and the record must be processed again. */
     private boolean take(long at, LogRecord record) throws IOException {
         Numbering numbering = place.now().numbering();
         if (record.kind() == RecordKind.FOUNDING) {
@@ -103,13 +103,13 @@ public final class Order {
         if (record.kind() == RecordKind.MARK || record.kind() == RecordKind.KEY) {
             requireOurs(numbering, record.number());
         }
-        // A key comes before the founding, which is encrypted by it.
+        // The key precedes the founding record, which it encrypts.
         boolean counts = !numbering.isKnown()
                 || Memberships.include(application.membership(), record.writer().member());
         if (record.kind() == RecordKind.KEY && counts && place.takeKey(record.body())) {
             return false;
         }
-        // Whoever was removed may still append: nobody keeps it from that, but nobody listens.
+        // A removed member cannot be kept from appending, so its records are ignored.
         if (!numbering.isKnown() || !counts) {
             return true;
         }
@@ -125,7 +125,7 @@ public final class Order {
         return true;
     }
 
-    /** Strangers that come later are ignored: their members are not ours. */
+    /** Checks the cluster ID before the founding. Later foreign records are ignored, because non-members wrote them. */
     private void requireOurs(Numbering numbering, long found) {
         if (!numbering.isKnown() && found != cluster) {
             throw new ClusterException(
@@ -160,7 +160,7 @@ public final class Order {
     }
 
     /**
-     * A member that starts again must know the term of its state: so a claim is durable before its entry is applied.
+     * A claim is made durable before its entry is applied, because a restarted member must know the term of its state.
      */
     private boolean claim(long index, LogRecord record) throws IOException {
         Claim next = new Claim(record.term(), record.writer());
@@ -198,12 +198,12 @@ public final class Order {
                 listener.wanted(record.writer().member(), at, record.term(), record.number());
             }
             case FOUNDING, CLAIM, MARK, KEY -> {
-                // Seen to before.
+                // Handled by the caller.
             }
         }
     }
 
-    /** The state machine has another member's state, whose log was carried out up to a position. */
+    /** Resumes after the installation of a snapshot that covers the log up to the given position. */
     public void replaced(long readUpTo) {
         application.replaced();
         claim = place.now().claim();

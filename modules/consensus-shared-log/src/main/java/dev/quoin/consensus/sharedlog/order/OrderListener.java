@@ -2,30 +2,32 @@ package dev.quoin.consensus.sharedlog.order;
 
 import dev.quoin.api.consensus.Membership;
 
-/** Is told what records mean for this process. Called by the thread that applies; must not block. */
+/** Receives the effects of records on this process. Called on the apply thread; must not block. */
 public interface OrderListener {
-    /** A command of this process came to nothing, because another member leads since it was proposed. */
+    /** Called if a command of this process was dropped because the leader changed after it was proposed. */
     void outdated(long number);
 
     /**
-     * A change that this process asked for is carried out, or refused.
+     * Called when a membership change of this process has been applied or rejected.
      *
-     * @param refusal the state machine's text, empty when the change was carried out
+     * @param refusal the state machine's reason, or empty if the change was applied
      */
     void changed(long number, Membership after, String refusal);
 
-    /** The cluster begins with a state that this member does not have. Nothing follows until it is replaced. */
+    /**
+     * Called if the cluster was founded on a state that this member lacks. Nothing is applied until a snapshot arrives.
+     */
     void behind();
 
-    /** A member's state is durable up to a position. */
+    /** Called when a member reports that its state is durable up to a position. */
     void durable(long member, long position);
 
     /**
-     * A member needs a snapshot. All before the record is applied.
+     * Called when a member requests a snapshot. All earlier records have been applied.
      *
-     * @param position of the record
-     * @param request is the same while one snapshot is on its way
-     * @param asked how often it has asked before
+     * @param position the position of the request record
+     * @param request the request ID, which is unchanged while one snapshot is in transit
+     * @param asked the number of earlier requests
      */
     void wanted(long member, long position, long request, long asked);
 }

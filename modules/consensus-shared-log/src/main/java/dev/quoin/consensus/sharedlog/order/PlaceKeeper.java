@@ -11,16 +11,16 @@ import dev.quoin.consensus.sharedlog.record.Founding;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
 
-/** The member's place: each change is durable before anything follows from it. */
+/** Manages the member's checkpoint ({@link Place}). Each change is made durable before it takes effect. */
 public final class PlaceKeeper {
     private final PlaceFile file;
     private final LogKey key;
     private Place place;
 
     /**
-     * Reads the place of a member whose state has this last index.
+     * Loads the checkpoint for a state with the given applied index.
      *
-     * @throws ClusterException {@code CORRUPT} as {@link PlaceFile#open}, and when the key of the log is lost
+     * @throws ClusterException {@code CORRUPT} as in {@link PlaceFile#open}, or if the log's key is missing
      */
     public PlaceKeeper(PlaceFile file, LogKey key, long applied) {
         this.file = file;
@@ -35,20 +35,20 @@ public final class PlaceKeeper {
         this.place = key.isKnown() ? found.withKey() : found;
     }
 
-    /** Returns the place. */
+    /** Returns the current checkpoint. */
     public Place now() {
         return place;
     }
 
-    /** Returns the key of the log, which is durable as the place is. */
+    /** Returns the log's key, which is as durable as the checkpoint. */
     public LogKey key() {
         return key;
     }
 
     /**
-     * Takes the key that was read from the log or came with a snapshot, unless there is one.
+     * Adopts a key from the log or a snapshot, unless one is already known.
      *
-     * @return whether the disk was written
+     * @return true if the disk was written
      */
     public boolean takeKey(byte[] header) throws IOException {
         boolean taken = key.take(header);
@@ -80,12 +80,12 @@ public final class PlaceKeeper {
         keep(place.claimed(index, claim));
     }
 
-    /** The state machine's state is durable up to an index, and holds all up to a position. */
+    /** Records that the state is durable up to an index and covers the log up to a position. */
     public void durable(long index, long position, int sum) throws IOException {
         keep(place.durable(index, position, sum));
     }
 
-    /** Another member's state is about to take the place of this member's; until then, the old place counts too. */
+    /** Prepares for installing a snapshot by saving a checkpoint that is valid for both the old and the new state. */
     public void replacing(Place other) throws IOException {
         Place both = new Place(other.numbering(), place.claims(), other.index(), other.position(), 0, place.keyed());
         keep(both.claimed(other.index(), other.claim()));

@@ -5,15 +5,15 @@ import dev.quoin.consensus.sharedlog.place.Claim;
 import dev.quoin.consensus.sharedlog.place.Numbering;
 
 /**
- * How far this member has carried the log out, and what holds there.
+ * The result of applying the log so far.
  *
- * @param position the last position
+ * @param position the last applied position
  * @param applied the index of the last entry
- * @param numbering the indexes of positions
- * @param membership the configuration in force
- * @param claim who leads
- * @param signs how many records of whoever led were read
- * @param sum the checksum of the record at the position, or 0 when it is not known
+ * @param numbering the mapping from positions to indexes
+ * @param membership the current configuration
+ * @param claim the current leader's claim
+ * @param signs the number of records read from leaders, which serve as heartbeats
+ * @param sum the checksum of the record at the position, or 0 if unknown
  */
 public record Progress(
         long position, long applied, Numbering numbering, Membership membership, Claim claim, long signs, int sum) {}

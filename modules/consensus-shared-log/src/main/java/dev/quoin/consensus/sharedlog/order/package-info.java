@@ -1,6 +1,6 @@
 /**
- * The meaning of the shared log's records, in their order. It follows from the state and the earlier records alone, so
- * all members come to the same. The thread that applies runs this code.
+ * Interprets the shared log's records in order. The effect of a record depends only on the state and on earlier
+ * records, so all members reach the same state. This code runs on the apply thread.
  */
 @NullMarked
 package dev.quoin.consensus.sharedlog.order;

@@ -3,9 +3,9 @@ package dev.quoin.consensus.sharedlog.place;
 import dev.quoin.consensus.sharedlog.record.Writer;
 
 /**
- * A member that took over the duties of a leader.
+ * A claim to leadership.
  *
- * @param term in which it has them
+ * @param term the claimed term
  * @param leader the process that appended the claim
  */
 public record Claim(long term, Writer leader) {

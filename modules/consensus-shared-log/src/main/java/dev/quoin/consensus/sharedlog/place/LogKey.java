@@ -13,13 +13,12 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key by which members encrypt commands, and what they say of each other, before the log gets it. All members have
- * the same, because each reads what the others write. The key itself is encrypted by an operator's key: in the log by
- * that of the member that made it, in a member's folder by the newest one that this member was given. Safe for use by
- * any thread.
+ * The key that encrypts commands and membership data in the shared log. All members share it, because each reads the
+ * others' records. It is wrapped with a master key: in the log with that of the member that created it, and in a
+ * member's directory with that member's newest one. Thread-safe.
  */
 public final class LogKey {
-    /** For messages: only the log's own plugin knows a better name. */
+    /** A generic name for messages. Only the log plugin knows the real location. */
     private static final Path LOG = Path.of("the shared log");
 
     private final Sealing sealing;
@@ -28,10 +27,10 @@ public final class LogKey {
     private volatile @Nullable Seal seal;
 
     /**
-     * Reads the key that a member has kept, if any.
+     * Loads the member's stored key, if any.
      *
-     * @throws ClusterException {@code CORRUPT} when the file is damaged, or the operator's key is another one or
-     *     missing; {@code IO} when the disk refuses
+     * @throws ClusterException {@code CORRUPT} if the file is corrupt or the master key is wrong or missing; {@code IO}
+     *     if disk access fails
      */
     public LogKey(Disk disk, Path directory, long cluster) {
         sealing = disk.sealing();
@@ -64,7 +63,7 @@ public final class LogKey {
         return seal != null;
     }
 
-    /** Returns where the key lies, for messages. */
+    /** Returns the key file's path, for messages. */
     @Override
     public String toString() {
         return file.path().toString();
@@ -75,23 +74,23 @@ public final class LogKey {
         return sealing.isOn() && seal == null;
     }
 
-    /** Makes a key, and returns it in its encrypted form. It is used by nobody before it is read from the log. */
+    /** Generates a key and returns it wrapped. It is not used until it has been read back from the log. */
     public byte[] create() {
         return sealing.create(owner).header();
     }
 
-    /** Returns the key in its encrypted form, for another member; nothing where the log has none. */
+    /** Returns the wrapped key for another member, or an empty array if the log has none. */
     public byte[] header() {
         Seal own = seal;
         return own == null ? new byte[0] : own.header();
     }
 
     /**
-     * Takes the key that was read, unless there is one: the first key of a log is the only one that counts.
+     * Adopts a key unless one is already known. Only the first key in a log is valid.
      *
-     * @param header its encrypted form, or nothing
-     * @return whether the disk was written
-     * @throws ClusterException {@code CORRUPT}, naming the operator's key that is missing
+     * @param header the wrapped key, or an empty array
+     * @return true if the disk was written
+     * @throws ClusterException {@code CORRUPT}, naming the missing master key
      */
     public boolean take(byte[] header) throws IOException {
         if (seal != null || header.length == 0) {
@@ -103,7 +102,7 @@ public final class LogKey {
         return true;
     }
 
-    /** Returns a record as it goes into the log. */
+    /** Encrypts a record's body if encryption is enabled and its kind requires it. */
     public LogRecord encrypt(LogRecord record) {
         boolean secret = switch (record.kind()) {
             case COMMAND, CHANGE, FOUNDING -> sealing.isOn();
@@ -120,9 +119,9 @@ public final class LogKey {
     }
 
     /**
-     * Returns the body of a record in clear.
+     * Returns a record's plaintext body.
      *
-     * @throws ClusterException {@code CORRUPT} for one that was changed
+     * @throws ClusterException {@code CORRUPT} if the record was modified or the key is missing
      */
     public byte[] decrypt(long position, LogRecord record) {
         if (!record.encrypted()) {
@@ -142,7 +141,7 @@ public final class LogKey {
         return new LogRecord(record.kind(), record.writer(), record.term(), record.number(), body, true);
     }
 
-    /** A body can be decrypted behind its own head alone. */
+    /** Binds the encrypted body to its record header. */
     private static long context(LogRecord record) {
         CRC32C crc = new CRC32C();
         crc.update(encrypted(record, new byte[0]).encode());

@@ -1,12 +1,12 @@
 package dev.quoin.consensus.sharedlog.place;
 
 /**
- * How positions of the log become indexes of entries. They differ by a constant: a cluster may begin with a state of
- * some index, and its founding members have one index each, but only one record.
+ * Maps log positions to entry indexes. They differ by a constant, because a cluster may start from a state with a
+ * nonzero index, and the founding members take one index each but share one record.
  *
- * @param founded the position of the record with which the cluster begins; 0 when that is not known yet
- * @param index the index of the state with which the cluster begins
- * @param members the number of founding members, each of which has an index behind that
+ * @param founded the position of the founding record, or 0 if it is not known yet
+ * @param index the index of the initial state
+ * @param members the number of founding members, whose indexes follow the initial state
  */
 public record Numbering(long founded, long index, int members) {
     /** The numbering of a member that has not read the beginning of its log. */
@@ -19,12 +19,15 @@ public record Numbering(long founded, long index, int members) {
         return founded > 0;
     }
 
-    /** Returns the index of a position behind the beginning. */
+    /** Returns the index of a position after the founding record. */
     public long indexOf(long position) {
         return position - founded + lastFounder();
     }
 
-    /** Returns the position of an index, or the one before the beginning where that is not behind. */
+    /**
+     * Returns the position of an index, or the position before the founding record if the index precedes the last
+     * founder's.
+     */
     public long positionOf(long entry) {
         return entry < lastFounder() ? founded - 1 : entry - lastFounder() + founded;
     }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** A place in bytes, behind a mark with the format's version and a checksum. */
+/** Encodes a checkpoint, preceded by a versioned magic number and a checksum. */
 final class PlaceCodec {
     /** "QSL" and the version. */
     private static final int MARK = 0x51534c01;
@@ -20,7 +20,7 @@ final class PlaceCodec {
 
     private PlaceCodec() {}
 
-    /** A place and whose it is. */
+    /** A checkpoint and the member that owns it. */
     record Owned(MemberIdentity identity, Place place) {}
 
     static ByteBuffer encode(Owned owned) {
@@ -47,7 +47,7 @@ final class PlaceCodec {
         return (int) crc.getValue();
     }
 
-    /** Returns null for bytes that are no place, or a damaged one. */
+    /** Returns null if the bytes are not a valid checkpoint. */
     static @Nullable Owned decode(ByteBuffer in) {
         if (in.limit() < HEAD + FIXED || in.getInt() != MARK || in.getInt() != checksum(in)) {
             return null;

@@ -9,23 +9,23 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The file with a member's place. */
+/** The file that stores a member's checkpoint. */
 public final class PlaceFile {
     private final WholeFile file;
     private final MemberIdentity identity;
 
-    /** The file of a member. */
+    /** Refers to the checkpoint file in a member's directory. */
     public PlaceFile(Disk disk, Path directory, MemberIdentity identity) {
         this.file = new WholeFile(disk, directory, "place");
         this.identity = identity;
     }
 
     /**
-     * Reads the place; makes it for a member that has none.
+     * Reads the checkpoint, or creates one for a new member.
      *
-     * @param applied the index of the state that the member has
-     * @throws ClusterException {@code CORRUPT} when the file is damaged, is another member's, or is missing beside a
-     *     state; {@code IO} when the disk refuses
+     * @param applied the state's applied index
+     * @throws ClusterException {@code CORRUPT} if the file is corrupt, belongs to another member, or is missing
+     *     although there is state; {@code IO} if disk access fails
      */
     public Place open(long applied) {
         try {
@@ -68,7 +68,7 @@ public final class PlaceFile {
         return new ClusterException(Reason.CORRUPT, file.path() + " " + what);
     }
 
-    /** Makes a place durable; waits for room where the volume is full. */
+    /** Durably saves a checkpoint. Waits for free space if the volume is full. */
     public void save(Place place) throws IOException {
         file.write(PlaceCodec.encode(new PlaceCodec.Owned(identity, place)));
     }

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A small file. It is written anew each time, and takes the place of the old one at once. */
+/** A small file that each write replaces atomically. */
 final class WholeFile {
     private static final int MOST_BYTES = 1 << 20;
 
@@ -25,7 +25,7 @@ final class WholeFile {
         return path;
     }
 
-    /** Returns the content, or null where there is no file. */
+    /** Returns the content, or null if the file does not exist. */
     @Nullable
     ByteBuffer read() throws IOException {
         if (!disk.exists(path)) {
@@ -38,15 +38,14 @@ final class WholeFile {
         }
     }
 
-    /** Makes another content durable; waits for room where the volume is full. */
+    /** Durably replaces the content. Waits for free space if the volume is full. */
     void write(ByteBuffer bytes) throws IOException {
         while (true) {
             try {
                 replace(bytes.duplicate());
                 return;
             } catch (IOException e) {
-                // The file is written anew from its beginning, so a sync that failed for want of room is not tried
-                // again.
+                // Each attempt writes a new file, so a failed fsync is never retried on the same file.
                 if (!disk.awaitRoom(directory, e)) {
                     throw e;
                 }

@@ -1,6 +1,6 @@
 /**
- * The files in a member's own folder: how far it has read, and the state that follows from the log up to there.
- * {@code docs/formats.md} has every byte of it.
+ * A member's local files: its checkpoint in the shared log, and the log's key. {@code docs/formats.md} describes their
+ * formats.
  */
 @NullMarked
 package dev.quoin.consensus.sharedlog.place;

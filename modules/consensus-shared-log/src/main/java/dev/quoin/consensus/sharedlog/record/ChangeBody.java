@@ -4,7 +4,7 @@ import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.MemberChange.Kind;
 import java.nio.ByteBuffer;
 
-/** A change of members in bytes: its kind, the member's id, and the context with its length. */
+/** Encodes a membership change: its kind, the member ID, and the length-prefixed context. */
 public final class ChangeBody {
     private static final Kind[] KINDS = {Kind.ADD_VOTER, Kind.ADD_LEARNER, Kind.REMOVE, Kind.UPDATE};
     private static final int HEAD = 1 + Long.BYTES + Integer.BYTES;

@@ -8,16 +8,15 @@ import java.nio.ByteBuffer;
 /**
  * A record of the shared log.
  *
- * @param kind what it says
- * @param writer who appended it
- * @param term for a claim, the term that it is for; for a command, the only term in which it counts, or 0; for a mark
- *     the last position that its writer has read; for {@link RecordKind#WANTED} the request
- * @param number for a command with a term and for a change, the number by which its writer knows it again; for
- *     {@link RecordKind#DURABLE} the position; for {@link RecordKind#WANTED} how often it was asked before; for a mark
- *     and a key the id of the cluster
- * @param body the command, or the encoded change or founding; for a mark the checksum of the record at its position;
- *     for a key its own encrypted form; otherwise empty
- * @param encrypted whether the body is encrypted by the key of the log
+ * @param kind the record type
+ * @param writer the process that appended it
+ * @param term for a claim, the claimed term; for a command, the only term in which it is valid, or 0; for a mark, the
+ *     last position that its writer has read; for {@link RecordKind#WANTED}, the request ID
+ * @param number for a command with a term or a change, the writer's sequence number; for {@link RecordKind#DURABLE},
+ *     the position; for {@link RecordKind#WANTED}, the number of earlier requests; for a mark or a key, the cluster ID
+ * @param body the command, or the encoded change or founding; for a mark, the checksum of the record at its position;
+ *     for a key, the wrapped key; otherwise empty
+ * @param encrypted whether the body is encrypted with the log's key
  */
 public record LogRecord(RecordKind kind, Writer writer, long term, long number, byte[] body, boolean encrypted) {
     private static final byte[] NOTHING = {};
@@ -28,10 +27,10 @@ public record LogRecord(RecordKind kind, Writer writer, long term, long number, 
     /** The bytes that encryption adds to a record, with room for other ciphers. */
     private static final int MOST_ADDED = 64;
 
-    /** The most bytes that a record has beside its command. */
+    /** The maximum size of a record without its command. */
     public static final int OVERHEAD = HEAD + 2 * MOST_VARINT + MOST_ADDED;
 
-    /** A record in clear. */
+    /** Creates a plaintext record. */
     public LogRecord(RecordKind kind, Writer writer, long term, long number, byte[] body) {
         this(kind, writer, term, number, body, false);
     }
@@ -41,13 +40,13 @@ public record LogRecord(RecordKind kind, Writer writer, long term, long number, 
         this(kind, writer, term, number, NOTHING);
     }
 
-    /** A mark. */
+    /** Creates a mark with the writer's last read position and its checksum. */
     public static LogRecord mark(Writer writer, long cluster, long position, int sum) {
         byte[] body = ByteBuffer.allocate(Integer.BYTES).putInt(sum).array();
         return new LogRecord(RecordKind.MARK, writer, position, cluster, body);
     }
 
-    /** Returns the checksum in a mark; 0 where there is none. */
+    /** Returns the checksum in a mark, or 0 if it has none. */
     public int sum() {
         return body.length < Integer.BYTES ? 0 : ByteBuffer.wrap(body).getInt();
     }

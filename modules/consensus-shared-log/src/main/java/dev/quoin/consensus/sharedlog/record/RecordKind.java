@@ -2,23 +2,26 @@ package dev.quoin.consensus.sharedlog.record;
 
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of records. A number is never given to another kind. */
+/** The record types. Codes are never reused. */
 public enum RecordKind {
     /** A command for the state machine. */
     COMMAND(1),
-    /** The members with which the cluster begins. The first such record of a log counts. */
+    /** The founding members. Only the first such record is valid. */
     FOUNDING(2),
-    /** Says that its writer lives, and which cluster's log this is. Whoever reads it back has read all before it. */
+    /**
+     * A heartbeat and read barrier that carries the cluster ID. Reading it back proves that all earlier records were
+     * read.
+     */
     MARK(3),
-    /** The writer takes over the duties of a leader in the next term. The first claim for a term counts. */
+    /** The writer claims leadership for the next term. The first claim for a term wins. */
     CLAIM(4),
-    /** A change of members. */
+    /** A membership change. */
     CHANGE(5),
     /** The writer's state is durable up to a position. */
     DURABLE(6),
-    /** The log was trimmed beyond what the writer has read, so that it needs a snapshot. */
+    /** The writer requests a snapshot, because the log was trimmed past its position. */
     WANTED(7),
-    /** The key by which members encrypt what they write. The first one of a log counts. */
+    /** The log's encryption key. Only the first one is valid. */
     KEY(8);
 
     private static final RecordKind[] ALL = values();

@@ -2,7 +2,7 @@ package dev.quoin.consensus.sharedlog.record;
 
 import java.nio.ByteBuffer;
 
-/** Numbers in as few bytes as they need: seven bits in each, the lowest first. */
+/** Variable-length integers: 7 bits per byte, least significant first. */
 final class Varint {
     private static final int BITS = 7;
     private static final int MORE = 0x80;
@@ -22,7 +22,11 @@ final class Varint {
         out.put((byte) rest);
     }
 
-    /** @throws java.nio.BufferUnderflowException when the bytes end too early */
+    /**
+     * Reads a number.
+     *
+     * @throws java.nio.BufferUnderflowException if the input is truncated
+     */
     static long get(ByteBuffer in) {
         long value = 0;
         int shift = 0;

@@ -19,7 +19,7 @@ final class Append {
 
     final long begun;
     private long bytes;
-    /** The position of the last record, once the log has said it. */
+    /** The position of the last record, or 0 until the log acknowledges the append. */
     private long position;
 
     Append(List<Control> controls, List<Barriers.Read> reads, long first, long begun) {
@@ -53,7 +53,11 @@ final class Append {
         return at >= 0 && at < commands.size() ? commands.get((int) at) : null;
     }
 
-    /** @param mark makes the record for an append that has nothing else */
+    /**
+     * Encodes the records.
+     *
+     * @param mark supplies a record if the append would otherwise be empty
+     */
     List<byte[]> records(Writer self, LogKey key, Supplier<LogRecord> mark) {
         List<byte[]> records = new ArrayList<>(controls.size() + commands.size() + 1);
         controls.forEach(control -> records.add(key.encrypt(control.record()).encode()));

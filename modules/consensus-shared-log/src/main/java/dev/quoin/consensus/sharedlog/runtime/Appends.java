@@ -14,14 +14,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The appends of this member. All waiting records go into the log together; a few appends are under way at a time. The
- * engine's thread runs this code.
+ * Manages this member's appends. It batches all queued records and keeps a few appends in flight. Runs on the engine
+ * thread.
  */
 final class Appends {
     private static final int MOST_UNDER_WAY = 4;
     private static final int MOST_RECORDS = 4096;
     private static final int MOST_BYTES = 1 << 20;
-    /** Of commands that the log has taken and this member has not read back. */
+    /** Limit for commands that were sent to the log but not yet read back. */
     private static final long MOST_UNREAD_BYTES = 32L << 20;
 
     private static final int MOST_UNREAD = 1 << 16;
@@ -34,7 +34,7 @@ final class Appends {
     private final Sender sender;
     private final int gatherCommands;
     private final Deque<Append> unread = new ArrayDeque<>();
-    /** Commands that the log has certainly not taken. */
+    /** Commands to retry, because the log certainly did not accept them. */
     private final Deque<Proposal> again = new ArrayDeque<>();
 
     private List<Control> controls = new ArrayList<>();
@@ -44,13 +44,17 @@ final class Appends {
     private long numbers = 1;
     private long lastBegun;
 
-    /** Gives records to the log. */
+    /** Sends records to the log. */
     interface Sender {
         /** Exactly one of {@link Appends#landed} and {@link Appends#failed} follows, on the engine's thread. */
         void send(Append append, List<byte[]> records);
     }
 
-    /** @param mark makes the record for an append that has nothing else */
+    /**
+     * Creates the append pipeline.
+     *
+     * @param mark supplies a record if an append would otherwise be empty
+     */
     Appends(
             Writer self,
             LogKey key,
@@ -72,16 +76,16 @@ final class Appends {
         controls.add(control);
     }
 
-    /** When the last append began. */
+    /** Returns the start time of the last append. */
     long lastBegun() {
         return lastBegun;
     }
 
     /**
-     * Begins as many appends as there is something for.
+     * Starts appends for the queued work, up to the in-flight limit.
      *
-     * @param founded whether commands count yet
-     * @param term commands of other terms are dropped
+     * @param founded whether the log is ready for commands
+     * @param term the current term; commands bound to another term are dropped
      */
     void begin(long now, boolean founded, long term) {
         while (underWay < MOST_UNDER_WAY && !isGathering()) {
@@ -102,8 +106,8 @@ final class Appends {
     }
 
     /**
-     * A few commands would only wait in the log behind many unread ones, so they wait here for more. Reads and the
-     * member's own records never wait.
+     * Returns true if the next append should wait for a larger batch, because its few commands would only queue behind
+     * many unread ones. Reads and control records never wait.
      */
     private boolean isGathering() {
         return again.size() + proposals.size() < Math.min(gatherCommands, unreadCommands / 2)
@@ -136,7 +140,7 @@ final class Appends {
         append.landed(position);
     }
 
-    /** Whatever certainly did not land goes into another append. */
+    /** Handles a failed append. Commands are retried only if they certainly did not reach the log. */
     void failed(Append append, ClusterException cause) {
         underWay--;
         forget(append);
@@ -154,7 +158,7 @@ final class Appends {
         unreadBytes -= append.bytes();
     }
 
-    /** The log was carried out up to a position. */
+    /** Completes the appends and reads up to the applied position. */
     void read(long position, long applied) {
         for (Iterator<Append> each = unread.iterator(); each.hasNext(); ) {
             Append append = each.next();
@@ -166,7 +170,7 @@ final class Appends {
         }
     }
 
-    /** A command was read back in another term than its own. */
+    /** Drops a command that was read back in a different term than it was proposed in. */
     void outdated(long number) {
         for (Append append : unread) {
             @Nullable Proposal command = append.command(number);
@@ -176,18 +180,18 @@ final class Appends {
         }
     }
 
-    /** Gives up reads that wait for too long. */
+    /** Fails the reads that have timed out. */
     void expire(long now, Reason reason, String why) {
         barriers.expire(now, reason, why);
         unread.forEach(append -> append.reads = barriers.expire(append.reads, now, reason, why));
     }
 
-    /** Returns whether the log has answered all that it was given. */
+    /** Returns true if no append is in flight. */
     boolean isIdle() {
         return underWay == 0;
     }
 
-    /** Drops all that waits; what is under way may land. */
+    /** Drops all queued commands. Those in flight may still be appended. */
     void drop(Reason reason) {
         for (Proposal next = again.poll(); next != null; next = again.poll()) {
             next.listener().dropped(reason);
@@ -206,7 +210,7 @@ final class Appends {
         return reads;
     }
 
-    /** Returns since when the log owes an answer, or {@code now}. */
+    /** Returns the start time of the oldest unacknowledged append, or {@code now}. */
     long waitingSince(long now) {
         long since = now;
         for (Append append : unread) {

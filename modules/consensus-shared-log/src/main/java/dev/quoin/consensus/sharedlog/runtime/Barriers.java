@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Linearizable reads. Each waits until something is read back that was appended after the read was asked for. Any
- * thread puts them in, one takes them out.
+ * Linearizable reads. Each waits until a record that was appended after the read began has been read back. Any thread
+ * may add reads; only the engine thread removes them.
  */
 final class Barriers {
     private static final int MOST = 1 << 16;
@@ -21,14 +21,14 @@ final class Barriers {
     private final AtomicInteger count = new AtomicInteger();
     private List<Read> waiting = new ArrayList<>();
 
-    /** A read, and until when it waits. */
+    /** A pending read and its deadline. */
     record Read(Completion<Long> done, long deadline) {}
 
     Barriers(long patienceNanos) {
         this.patienceNanos = patienceNanos;
     }
 
-    /** Returns false when too many wait. */
+    /** Returns false if too many reads are pending. */
     boolean add(Completion<Long> done, long now) {
         if (count.incrementAndGet() > MOST) {
             count.decrementAndGet();
@@ -42,7 +42,7 @@ final class Barriers {
         return waiting.isEmpty() && asked.isEmpty();
     }
 
-    /** Takes all that wait; what is appended from now on is behind them. */
+    /** Removes all queued reads. Any append that starts afterwards is a valid barrier for them. */
     List<Read> take() {
         List<Read> taken = waiting;
         waiting = new ArrayList<>();
@@ -52,7 +52,7 @@ final class Barriers {
         return taken;
     }
 
-    /** Their append has failed; they wait for the next one. */
+    /** Queues reads again after their append failed. */
     void again(List<Read> reads) {
         waiting.addAll(reads);
     }
@@ -67,12 +67,12 @@ final class Barriers {
         reads.forEach(read -> read.done.failed(new ClusterException(reason, why)));
     }
 
-    /** Gives up those that wait for an append for too long. */
+    /** Fails the queued reads that have timed out. */
     void expire(long now, Reason reason, String why) {
         waiting = expire(take(), now, reason, why);
     }
 
-    /** Gives up those of some reads that have waited for too long; returns the others. */
+    /** Fails those of the given reads that have timed out, and returns the rest. */
     List<Read> expire(List<Read> reads, long now, Reason reason, String why) {
         List<Read> left = new ArrayList<>();
         List<Read> late = new ArrayList<>();

@@ -8,8 +8,8 @@ import dev.quoin.consensus.sharedlog.record.Founding;
 import java.util.List;
 
 /**
- * The first records of a process. What the members of a new cluster say is the same, so whoever says it first is heard.
- * Lives on the engine's thread.
+ * Appends the records that initialize a log. All founding members offer the same founding record, and the first one
+ * wins. Runs on the engine thread.
  */
 final class Beginning {
     /** As in etcd, whose first leader is elected in term 2. */
@@ -30,10 +30,9 @@ final class Beginning {
     }
 
     /**
-     * Adds what the log needs before commands: a key where this member has to encrypt, and then the members with which
-     * the cluster begins.
+     * Offers any record that must precede commands: a key if this member encrypts, then the founding record.
      *
-     * @return whether the log has all that
+     * @return true if the log has all required records
      */
     boolean isOver() {
         boolean founded = records.progress().get().numbering().isKnown();
@@ -52,7 +51,7 @@ final class Beginning {
         }
     }
 
-    /** Founds the cluster, where this member knows how. */
+    /** Offers the founding record, if this member has the initial members or a seeded state. */
     private void found() {
         Progress progress = records.progress().get();
         List<MemberChange> members = context.bootstrap().initialMembers();

@@ -5,12 +5,12 @@ import dev.quoin.consensus.sharedlog.record.LogRecord;
 import java.util.function.Consumer;
 
 /**
- * A record that the engine appends for itself.
+ * A control record of the engine.
  *
- * @param failed is told when the append fails: with {@code TIMEOUT} when the record may still land
+ * @param failed called if the append fails, with {@code TIMEOUT} if the record may still be appended
  */
 record Control(LogRecord record, Consumer<Reason> failed) {
-    /** A record that its owner appends again by himself where it has no effect. */
+    /** Creates a record without a failure callback. Its owner appends it again if it has no effect. */
     Control(LogRecord record) {
         this(record, reason -> {});
     }

@@ -6,8 +6,9 @@ import dev.quoin.consensus.sharedlog.order.Progress;
 import java.io.IOException;
 
 /**
- * Notes up to where this member needs the log no more: on its disk each time, and for the others now and then. Records
- * without effect count too: a cluster that is idle for long must not keep them. Lives on the thread that applies.
+ * Tracks the position up to which this member no longer needs the log. It saves the position locally and reports it to
+ * the other members periodically. Records without effect count too, so that an idle cluster does not accumulate them.
+ * Runs on the apply thread.
  */
 final class Durability {
     private static final int STEPS = 10;
@@ -25,19 +26,23 @@ final class Durability {
     private long told;
     private long toldIndex;
 
-    /** @param kept how many records members keep for each other */
+    /**
+     * Creates the tracker.
+     *
+     * @param kept the number of records retained for lagging members
+     */
     Durability(PlaceKeeper place, History history, long kept) {
         this.place = place;
         this.history = history;
         this.step = Math.max(1, kept / STEPS);
     }
 
-    /** The state machine's state is durable up to an index. */
+    /** Records that the state machine is durable up to an index. */
     void reached(long index) {
         durable = Math.max(durable, index);
     }
 
-    /** Returns the position to tell the others, or 0 while there is little new. */
+    /** Updates the checkpoint. Returns the position to report, or 0 if it has not advanced enough. */
     long keep(Progress progress) throws IOException {
         if (!progress.numbering().isKnown() || durable <= progress.numbering().lastFounder()) {
             return 0;

@@ -2,23 +2,23 @@ package dev.quoin.consensus.sharedlog.runtime;
 
 import dev.quoin.api.consensus.Membership;
 
-/** Messages from the thread that applies to the thread that appends. */
+/** Messages from the apply thread to the engine thread. */
 interface EngineInbox {
-    /** Has the progress looked at soon; any thread. */
+    /** Wakes the engine thread to check the progress. Thread-safe. */
     void wake();
 
-    /** Has a task run on the engine's thread after that; nothing is ever lost. */
+    /** Runs a task on the engine thread after it has checked the progress. Tasks are never dropped. */
     void tell(Runnable task);
 
-    /** On the engine's thread: appends how far this member's state is durable. */
+    /** Appends this member's durable position. Engine thread only. */
     void appendDurable(long position);
 
-    /** On the engine's thread: appends that this member needs a snapshot. */
+    /** Appends a snapshot request. Engine thread only. */
     void appendWanted(long request, long asked);
 
-    /** On the engine's thread: a command came to nothing. */
+    /** Drops a command of an earlier term. Engine thread only. */
     void outdated(long number);
 
-    /** On the engine's thread: a change has ended. */
+    /** Completes a membership change. Engine thread only. */
     void changed(long number, Membership after, String refusal);
 }

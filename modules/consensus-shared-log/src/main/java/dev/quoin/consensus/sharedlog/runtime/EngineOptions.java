@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 /**
  * The settings of this engine.
  *
- * @param tickNanos how often members look whether somebody leads
- * @param electionNanos without a sign of whoever leads before another member takes over; up to twice that
- * @param outageNanos without an answer of the log before requests are refused
- * @param catchUpEntries kept for members that are away when the log is trimmed
- * @param maxProposals that may wait for the log
- * @param maxWaitingBytes of those proposals
+ * @param tickNanos the interval between leader checks
+ * @param electionNanos the time without a leader heartbeat before a takeover; randomized up to twice this
+ * @param outageNanos the time without a response from the log before requests are rejected
+ * @param catchUpEntries the entries retained for lagging members when the log is trimmed
+ * @param maxProposals the maximum number of queued proposals
+ * @param maxWaitingBytes the maximum size of queued proposals
  */
 record EngineOptions(
         long tickNanos,
@@ -24,7 +24,7 @@ record EngineOptions(
         long catchUpEntries,
         int maxProposals,
         long maxWaitingBytes) {
-    /** A log that fails over takes some seconds; clients wait that long. */
+    /** The outage timeout in election timeouts. Clients wait this long, because a log failover takes seconds. */
     private static final int OUTAGE_ELECTIONS = 3;
 
     static ConfigSpec spec() {

@@ -16,7 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The engine's thread: everything that this member appends goes through it. */
+/** The engine thread, which makes all of this member's appends. */
 final class EngineThread implements EngineInbox, Leadership.Steps {
     private static final int INBOX = 1 << 14;
 
@@ -37,7 +37,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     private final LogWriter writer;
     private final Queue<Runnable> told = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean woken = new AtomicBoolean();
-    /** Everything that was in the log when this process started has been carried out. */
+    /** True once every record that was in the log at startup has been applied. */
     private boolean caughtUp;
 
     EngineThread(ConsensusContext context, SharedLog log, PlaceKeeper place, EngineOptions options, Writer self) {
@@ -74,7 +74,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         });
     }
 
-    /** Runs something on this thread; false when the engine is closed. */
+    /** Submits a task to the engine thread. Returns false if the engine is closed or its inbox is full. */
     boolean request(Runnable task) {
         return agent.offer(task);
     }
@@ -86,12 +86,12 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     private void begin() {
         onceRead(() -> {
             caughtUp = true;
-            // Alone, or the leader of before: nobody else will claim.
+            // Check at once: if this member is alone or was the leader, no other member will claim.
             leadership.tick(now(), appends.lastBegun());
         });
     }
 
-    /** After each batch of tasks: all that has happened since is seen to at once. */
+    /** Processes all new progress and queued work. Runs after each batch of tasks. */
     private void pump() {
         long now = now();
         woken.set(false);
@@ -105,7 +105,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         }
         appends.read(progress.position(), progress.applied());
         if (standing.isLeaderless()) {
-            // The node keeps them until somebody leads, and answers whoever does not want to wait.
+            // The node holds these requests until there is a leader, or fails those that must not wait.
             appends.drop(Reason.NO_LEADER);
         }
         if (!writer.isPaused(now) && !feeder.hasEnded()) {
@@ -115,7 +115,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
 
     private void tick() {
         long now = now();
-        // A member that carries nothing out any more must not lead.
+        // A member that has stopped applying must not lead.
         if (caughtUp && !feeder.hasEnded()) {
             leadership.tick(now, appends.lastBegun());
         }
@@ -125,7 +125,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         boolean leaderless = leadership.leader() == 0;
         appends.expire(now, leaderless ? Reason.NO_LEADER : Reason.TIMEOUT, "the shared log did not answer in time");
         if (writer.isFailing() && appends.isIdle() && !feeder.hasEnded()) {
-            // Nothing else may be waiting that would show when the log is back.
+            // Probe the log, because there may be no other append to detect its recovery.
             giveSign();
         }
         agent.schedule(options.tickNanos(), this::tick);
@@ -139,7 +139,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         appends.failed(append, cause);
     }
 
-    /** Returns the trouble with the log, for operators, or an empty text; any thread. */
+    /** Returns a description of any problem with the log, or an empty string. Thread-safe. */
     String trouble() {
         long now = now();
         String reading = feeder.outage().text(options.electionNanos(), now);
@@ -159,7 +159,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         handover.begin(member, leadership, done, now());
     }
 
-    /** The leader of a term asks this member to relieve it. */
+    /** Handles a request from the leader of a term to take over leadership. */
     void relieve(long term) {
         request(() -> {
             if (caughtUp

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the duties of a leader to another member: it is asked to claim the next term, and until it does, nothing
- * changes. Lives on the engine's thread.
+ * Transfers leadership by asking another member to claim the next term. Nothing changes until it does. Runs on the
+ * engine thread.
  */
 final class Handover {
     /** The only message between engines. */
@@ -45,7 +45,7 @@ final class Handover {
         }
     }
 
-    /** Asks again, since messages may be lost, until the other one leads or the time is over. */
+    /** Resends the request, which may be lost, until the target leads or the transfer times out. */
     @SuppressWarnings("NullAway") // A completion of nothing takes null.
     void look(Leadership leadership, long now) {
         Completion<Void> done = asked;
@@ -66,7 +66,7 @@ final class Handover {
         }
     }
 
-    /** Returns the term whose leader asks to be relieved, or -1 for any other message. */
+    /** Returns the term of a transfer request, or -1 for any other message. */
     static long termOf(byte[] message) {
         return message.length == LENGTH && message[0] == CLAIM
                 ? ByteBuffer.wrap(message).getLong(1)

@@ -8,12 +8,12 @@ import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.random.RandomGenerator;
 
 /**
- * Sees to it that one member has the duties of a leader: it ends leases and compares members. Writes need no leader.
- * Whoever leads appends something now and then; where nothing of it is read for long, another member claims the next
- * term. Lives on the engine's thread.
+ * Elects the leader, which expires leases and runs corruption checks. Writes do not need a leader. The leader appends
+ * heartbeats, and if none is read within the election timeout, another member claims the next term. Runs on the engine
+ * thread.
  */
 final class Leadership {
-    /** Signs a leader gives within an election timeout, at least. */
+    /** The minimum number of heartbeats per election timeout. */
     private static final int SIGNS = 3;
 
     private final Writer self;
@@ -29,12 +29,12 @@ final class Leadership {
     private long claimedTerm;
     private boolean asking;
 
-    /** The steps that other parts of the engine take for it. */
+    /** The actions that the engine performs for this class. */
     interface Steps {
         /** Claims a term. */
         void claim(long term);
 
-        /** Appends something that others can hear. */
+        /** Appends a heartbeat. */
         void giveSign();
 
         /** Runs a task once everything that is in the log now has been read. */
@@ -67,7 +67,7 @@ final class Leadership {
         return claim.leader().equals(self) && isVoter(self.member());
     }
 
-    /** Returns the member that leads; 0 for one that was removed, and for a former process of this member. */
+    /** Returns the leader's ID, or 0 if the leader was removed or is an earlier process of this member. */
     long leader() {
         long leader = claim.leader().member();
         return isVoter(leader) && (leader != self.member() || isOwn()) ? leader : 0;
@@ -89,7 +89,7 @@ final class Leadership {
         return membership.voters().contains(member);
     }
 
-    /** To be called from time to time, once this member has read what was there when it started. */
+    /** Sends a heartbeat or starts a takeover if one is due. Call this periodically, but only after catching up. */
     void tick(long now, long lastAppend) {
         if (isOwn()) {
             if (!isAlone() && now - lastAppend >= options.electionNanos() / SIGNS) {
@@ -104,7 +104,7 @@ final class Leadership {
         }
     }
 
-    /** What the leader has said may be in the log, and not be read yet. */
+    /** Reads to the end of the log before claiming, because it may hold unread heartbeats. */
     private void ask(long now) {
         asking = true;
         long heard = signs;
@@ -116,7 +116,7 @@ final class Leadership {
         });
     }
 
-    /** Gives up waiting for the answer to the last question. */
+    /** Abandons the pending read barrier, so that the next tick starts another. */
     void askAgain() {
         asking = false;
     }

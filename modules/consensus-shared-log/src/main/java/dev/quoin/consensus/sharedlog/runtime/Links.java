@@ -6,7 +6,7 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerHandler;
 import java.io.IOException;
 
-/** What other members send: snapshots, and questions to take over. All else they say in the log. */
+/** Handles peer messages: snapshots and leadership transfer requests. All other communication uses the log. */
 record Links(EngineThread engine) implements PeerHandler {
     @Override
     public void received(long from, byte[] message) {
@@ -18,12 +18,12 @@ record Links(EngineThread engine) implements PeerHandler {
 
     @Override
     public void unreachable(long memberId) {
-        // Who lives is seen in the log.
+        // Liveness is determined from the log.
     }
 
     @Override
     public void removed() {
-        // The log says it too; the node hears it from the transport.
+        // The removal is also in the log, and the transport notifies the node.
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Carries out what is read. The next records come while the last ones are applied. */
+/** Applies records on the apply thread, and reads the next batch while the current one is applied. */
 final class LogFeeder implements OrderListener, LogInput.Reader {
     private static final int INBOX = 1024;
     private static final int MOST_AHEAD = 2;
@@ -35,7 +35,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
     private final StateTransfer transfer;
     private final Deque<LogBatch> batches = new ArrayDeque<>();
     private List<Runnable> told = new ArrayList<>();
-    /** Nothing is carried out any more: the log holds what cannot be, or this member was removed. */
+    /** True once applying has stopped for good, because the log is corrupt or this member was removed. */
     private volatile boolean ended;
 
     private volatile Progress progress;
@@ -64,17 +64,17 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         agent.offer(input::read);
     }
 
-    /** The log has these records of this member; any thread. */
+    /** Passes on this member's acknowledged records, so that they can be applied early. Thread-safe. */
     void appended(LogBatch own) {
         agent.offer(() -> input.appended(own));
     }
 
-    /** How far this member is; any thread. */
+    /** Returns the latest progress. Thread-safe. */
     Progress progress() {
         return progress;
     }
 
-    /** Returns true when nothing is carried out any more; any thread. */
+    /** Returns true if applying has stopped for good. Thread-safe. */
     boolean hasEnded() {
         return ended;
     }
@@ -164,13 +164,13 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
     private void publish() {
         progress = order.progress();
         keep();
-        // Who learns of something finds it in the progress.
+        // Notify only after publishing, so that the progress already reflects each event.
         told.forEach(engine::tell);
         told = new ArrayList<>();
         engine.wake();
     }
 
-    /** The state machine's state is durable up to an index; any thread. */
+    /** Records that the state machine is durable up to an index. Thread-safe. */
     void durable(long index) {
         agent.offer(() -> {
             durability.reached(index);
@@ -182,7 +182,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         try {
             long position = durability.keep(progress);
             if (position > 0) {
-                // In a task of its own, which comes once the disk is done.
+                // Use a new task, which runs after the disk write has completed.
                 agent.offer(() -> engine.tell(() -> engine.appendDurable(position)));
             }
         } catch (IOException e) {
@@ -194,7 +194,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         return context.host().clock().nanoTime();
     }
 
-    /** Before the progress, with which its append is forgotten. */
+    /** Notifies the engine before the progress is published, because that progress makes it discard the append. */
     @Override
     public void outdated(long number) {
         engine.tell(() -> engine.outdated(number));

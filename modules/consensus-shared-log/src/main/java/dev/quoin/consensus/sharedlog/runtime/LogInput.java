@@ -10,10 +10,10 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.consensus.sharedlog.order.History;
 
 /**
- * Reads the log, one request after the other, and tries again when it is away. Lives on the thread that applies.
+ * Reads the log with one request at a time, and retries during an outage. Runs on the apply thread.
  *
- * <p>A record that this member has appended need not come back to be carried out: when the log has put it right behind
- * what is known, it is taken at once, which saves a client the way back. It is still read, and must be the same.
+ * <p>If this member's own record is acknowledged directly after the last known position, it is applied immediately,
+ * which saves the client a round trip. It is still read later and must then match.
  */
 final class LogInput {
     private static final int MOST_BYTES = 1 << 20;
@@ -25,30 +25,30 @@ final class LogInput {
     private final History history;
     private final Reader reader;
     private final Outage outage = new Outage("read");
-    /** Of the last record that was taken. */
+    /** The position of the last record passed to the reader. */
     private long position;
-    /** Of the last record that was read; own ones behind it may have been taken already. */
+    /** The position of the last record read from the log. This member's later records may already be applied. */
     private long seen;
 
     private boolean reading;
-    /** After an outage and after a start, the last record is read again: it must still be the same. */
+    /** After an outage or a restart, the last record is read again to verify that it has not changed. */
     private boolean checking;
 
     private boolean ended;
     private boolean paused;
 
-    /** Gets what is read. */
+    /** Receives the results of reads. */
     interface Reader {
-        /** Records that follow on what was read before. */
+        /** Receives the next consecutive records. */
         void took(LogBatch batch);
 
-        /** The log was trimmed beyond what was read, up to this position. */
+        /** Called if the log was trimmed past the read position. */
         void trimmed(long upTo);
 
-        /** The log does not answer. */
+        /** Called after a failed read. */
         void waits();
 
-        /** The log has lost what was read before. */
+        /** Called if the log has lost records that were already read. */
         void broken(ClusterException cause);
     }
 
@@ -67,12 +67,12 @@ final class LogInput {
         return outage;
     }
 
-    /** Reads nothing until it is told where to go on. */
+    /** Suspends reading until {@link #moveTo} is called. */
     void pause() {
         paused = true;
     }
 
-    /** Goes on behind another position. */
+    /** Resumes reading after the given position. */
     void moveTo(long to) {
         position = to;
         seen = to;
@@ -80,13 +80,13 @@ final class LogInput {
         read();
     }
 
-    /** Reads no more: what the log holds cannot be carried out, and asking again would change nothing. */
+    /** Stops reading for good, because the log's content cannot be applied. */
     void end(ClusterException cause) {
         ended = true;
         outage.failed(cause, clock.nanoTime());
     }
 
-    /** Asks for more, unless an answer is waited for. */
+    /** Starts a read, unless one is in flight. */
     void read() {
         if (reading || ended || paused) {
             return;
@@ -116,7 +116,7 @@ final class LogInput {
         }
     }
 
-    /** The log has these records of this member. */
+    /** Accepts this member's acknowledged records early if they directly follow the current position. */
     void appended(LogBatch own) {
         if (!ended && !paused && !checking && own.first() == position + 1) {
             take(own);

@@ -9,7 +9,7 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import java.util.List;
 
-/** Gives records to the log, and waits a moment before it tries again what the log did not take. */
+/** Sends appends to the log, with exponential backoff after failures. */
 final class LogWriter implements Appends.Sender {
     private static final long LEAST_PAUSE = 20_000_000;
     private static final long MOST_PAUSE = 500_000_000;
@@ -55,7 +55,7 @@ final class LogWriter implements Appends.Sender {
                     pause = 0;
                     engine.landed(append, position);
                     if (tuning.ownRecords() && records.size() == 1) {
-                        // Between several, the log may have put those of other members.
+                        // Only for a single record: other members' records may be interleaved with several.
                         engine.feeder.appended(new LogBatch(position, records));
                     }
                 });
@@ -82,7 +82,11 @@ final class LogWriter implements Appends.Sender {
         return pause > 0 && now - pausedUntil < 0;
     }
 
-    /** @param since when the log was given what it has not answered yet */
+    /**
+     * Returns true if appends have failed or been pending for longer than the outage timeout.
+     *
+     * @param since the start time of the oldest unacknowledged append
+     */
     boolean isSilent(long now, long since) {
         return outage.isLongerThan(options.outageNanos(), now) || now - since > options.outageNanos();
     }

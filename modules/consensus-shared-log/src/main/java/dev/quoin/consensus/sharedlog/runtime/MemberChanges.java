@@ -14,20 +14,24 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The change of members that this member was asked for, one at a time. Lives on the engine's thread. */
+/** Tracks the membership changes requested from this member, one at a time. Runs on the engine thread. */
 final class MemberChanges {
     private final Writer self;
     private final long patienceNanos;
     private final Consumer<Control> append;
     private final Consumer<Boolean> changing;
-    /** Numbers of changes that may be carried out still, also when nobody waits for them any more. */
+    /** The changes that may still be applied, including those whose callers have timed out. */
     private final Set<Long> open = new HashSet<>();
 
     private @Nullable Completion<Membership> asked;
     private long number;
     private long deadline;
 
-    /** @param changing is told whether a change may be on its way */
+    /**
+     * Creates the tracker.
+     *
+     * @param changing receives true while a change may be in flight
+     */
     MemberChanges(Writer self, long patienceNanos, Consumer<Control> append, Consumer<Boolean> changing) {
         this.self = self;
         this.patienceNanos = patienceNanos;
@@ -57,7 +61,7 @@ final class MemberChanges {
         }));
     }
 
-    /** A change was carried out, or refused by the state machine. */
+    /** Called when the state machine has applied or rejected a change. */
     void changed(long which, Membership after, String refusal) {
         open.remove(which);
         changing.accept(!open.isEmpty());

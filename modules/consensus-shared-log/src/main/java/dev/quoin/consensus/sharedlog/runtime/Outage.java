@@ -4,9 +4,7 @@ import dev.quoin.api.peer.ClusterException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Whether one side of the shared log answers, and what it says where it does not. One thread notes it, any thread asks.
- */
+/** Tracks an outage of log reads or appends, with the last error. One thread updates it; any thread may read it. */
 final class Outage {
     private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
 
@@ -14,7 +12,11 @@ final class Outage {
     private volatile String message = "";
     private volatile long since;
 
-    /** @param what was tried, for the node's log */
+    /**
+     * Creates a tracker.
+     *
+     * @param what the operation, for log messages
+     */
     Outage(String what) {
         this.what = what;
     }
@@ -37,7 +39,7 @@ final class Outage {
         }
     }
 
-    /** Returns what the log said, or an empty text while all is well. */
+    /** Returns the last error, or an empty string if there is no outage. */
     String message() {
         return message;
     }

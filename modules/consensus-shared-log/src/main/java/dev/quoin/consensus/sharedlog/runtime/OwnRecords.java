@@ -8,9 +8,9 @@ import dev.quoin.consensus.sharedlog.record.RecordKind;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.function.Supplier;
 
-/** Makes the records that this process appends of its own accord. */
+/** Creates this process's control records. */
 record OwnRecords(Writer self, MemberIdentity identity, Supplier<Progress> progress) {
-    /** Says that this process lives, and what it has read. */
+    /** Creates a heartbeat with the last read position and its checksum. */
     LogRecord mark() {
         Progress now = progress.get();
         return LogRecord.mark(self, identity.clusterId(), now.position(), now.sum());
@@ -20,7 +20,7 @@ record OwnRecords(Writer self, MemberIdentity identity, Supplier<Progress> progr
         return new LogRecord(RecordKind.FOUNDING, self, 0, 0, founding.encode());
     }
 
-    /** Offers the log a key. */
+    /** Creates a record that proposes the log's key. */
     LogRecord key(byte[] header) {
         return new LogRecord(RecordKind.KEY, self, 0, identity.clusterId(), header);
     }
@@ -29,12 +29,12 @@ record OwnRecords(Writer self, MemberIdentity identity, Supplier<Progress> progr
         return new LogRecord(RecordKind.CLAIM, self, term, 0);
     }
 
-    /** This member's state is durable up to a position. */
+    /** Creates a report that this member's state is durable up to a position. */
     LogRecord durable(long position) {
         return new LogRecord(RecordKind.DURABLE, self, 0, position);
     }
 
-    /** This member needs a snapshot, and has asked so many times before. */
+    /** Creates a snapshot request; {@code asked} is the number of earlier requests. */
     LogRecord wanted(long request, long asked) {
         return new LogRecord(RecordKind.WANTED, self, request, asked);
     }

@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Commands that wait for an append. Any thread puts them in, one takes them out. */
+/** A bounded queue of commands to append. Any thread may add commands; only the engine thread removes them. */
 final class ProposalQueue {
-    /** Commands that relieve the cluster find room for so much longer. */
+    /** Urgent commands may exceed each limit by the limit divided by this. */
     private static final int URGENT_SHARE = 8;
 
     private final int most;
@@ -23,13 +23,13 @@ final class ProposalQueue {
         this.mostBytes = mostBytes;
     }
 
-    /** Returns false when there is no room. */
+    /** Returns false if the queue is full. */
     boolean offer(Proposal proposal, Priority priority) {
         int reserve = priority == Priority.URGENT ? Math.ceilDiv(most, URGENT_SHARE) : 0;
         long reserveBytes = priority == Priority.URGENT ? mostBytes / URGENT_SHARE : 0;
         int length = proposal.command().length;
         boolean tooMany = count.incrementAndGet() > most + reserve;
-        // One command always has room, however large it is.
+        // An empty queue accepts a command of any size.
         boolean tooMuch = bytes.addAndGet(length) > mostBytes + reserveBytes && bytes.get() > length;
         if (tooMany || tooMuch) {
             count.decrementAndGet();
@@ -53,7 +53,7 @@ final class ProposalQueue {
         return waiting.peek();
     }
 
-    /** Takes the one that was looked at. */
+    /** Removes the command that {@link #peek} returned. */
     void remove() {
         Proposal taken = waiting.remove();
         count.decrementAndGet();

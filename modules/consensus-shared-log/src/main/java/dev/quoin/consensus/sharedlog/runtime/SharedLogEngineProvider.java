@@ -72,7 +72,7 @@ public final class SharedLogEngineProvider implements ConsensusProvider {
         return new SharedLogMember(EngineOptions.of(config), context, log, place);
     }
 
-    /** The shared log then begins with the state. Commands that the state does not hold have no place in it. */
+    /** Seeds a new shared log with the state. Logged commands that the state does not include are rejected. */
     @Override
     public void createLog(Disk disk, Path directory, MemberIdentity identity, LogSeed seed) {
         long last = seed.state().index();

@@ -8,16 +8,16 @@ import dev.quoin.consensus.sharedlog.place.Numbering;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.Map;
 
-/** What the rest of the node sees of this member. The engine's thread writes it, any thread reads it. */
+/** This member's status as the rest of the node sees it. The engine thread writes it; any thread may read it. */
 final class Standing {
-    /** Of a record, for want of a better figure: nobody here knows how the log stores them. */
+    /** The assumed size of a record, because the engine does not know how the log stores records. */
     private static final int USUAL_BYTES = 256;
 
     private final Writer self;
     private final StateMachine machine;
     private final LogFeeder feeder;
     private volatile Lead lead = new Lead(0, 0);
-    /** A change of members may be on its way, after which others may write. */
+    /** True while a membership change may be in flight, after which other members could write. */
     private volatile boolean changing;
 
     private record Lead(long term, long leader) {}
@@ -28,7 +28,11 @@ final class Standing {
         this.feeder = feeder;
     }
 
-    /** @param reached whether this member knows what is in the log */
+    /**
+     * Publishes the current leader.
+     *
+     * @param reached whether this member is up to date with the log; if not, no leader is reported
+     */
     void report(Leadership leadership, boolean reached) {
         Lead now = new Lead(leadership.term(), reached ? leadership.leader() : 0);
         if (!now.equals(lead)) {
@@ -41,7 +45,7 @@ final class Standing {
         return lead.leader == 0;
     }
 
-    /** @param open whether others may write before this member knows of them */
+    /** Sets whether a pending membership change could let other members write before this one knows of them. */
     void changing(boolean open) {
         changing = open;
     }
@@ -52,7 +56,7 @@ final class Standing {
         return now.leader == self.member() ? now.term : 0;
     }
 
-    /** Nobody else can have written: all that was acknowledged was applied here. */
+    /** Returns true if no other member can have written, so that every acknowledged write has been applied here. */
     boolean isReadSafe() {
         return ownTerm() > 0
                 && !changing

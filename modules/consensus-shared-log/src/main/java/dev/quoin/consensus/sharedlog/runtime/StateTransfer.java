@@ -21,12 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets this member another one's state when the log begins behind what it has read, and gives others its own. It is
- * asked for through the log, because a member that joins may know nobody. Lives on the thread that applies.
+ * Fetches a snapshot if the log was trimmed past this member's position, and sends snapshots to other members. Requests
+ * go through the log, because a joining member may not know any peers. Runs on the apply thread.
  */
 final class StateTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(StateTransfer.class);
-    /** Elections between two questions. */
+    /** The interval between requests, in election timeouts. */
     private static final int PATIENCE = 2;
     /** Well below the time for which {@link Trimmer} keeps the log after a request. */
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -41,7 +41,7 @@ final class StateTransfer {
     private final Spool spool;
     private final OutgoingSnapshots outgoing;
     private volatile boolean waiting;
-    /** Why no other member's state can be used: only another start can help. */
+    /** The reason that snapshots cannot be used, or empty. Only a restart clears it. */
     private volatile String refusal = "";
 
     private long asked;
@@ -52,7 +52,11 @@ final class StateTransfer {
 
     private record Appended(long request, long asked, long at) {}
 
-    /** @param replaced gets the position behind which this member reads on */
+    /**
+     * Creates the transfer and removes any leftover snapshot file.
+     *
+     * @param replaced receives the position after which to resume once a snapshot is installed
+     */
     StateTransfer(
             ConsensusContext context,
             Writer self,
@@ -77,7 +81,7 @@ final class StateTransfer {
         }
     }
 
-    /** The log begins behind what this member has read. */
+    /** Starts requesting a snapshot, because the log begins after this member's position. */
     void begin(Progress progress) {
         LOG.atInfo()
                 .addKeyValue("index", progress.applied())
@@ -87,7 +91,7 @@ final class StateTransfer {
         ask();
     }
 
-    /** One line for the operator, or an empty text; any thread. */
+    /** Returns a one-line status for the operator, or an empty string. Thread-safe. */
     String text() {
         if (!refusal.isEmpty()) {
             return refusal;
@@ -101,8 +105,8 @@ final class StateTransfer {
 
     private void ask() {
         if (waiting && refusal.isEmpty()) {
-            // While a snapshot is on its way in, the same request keeps the log behind it. One that a former process
-            // has asked for does not count.
+            // While a snapshot is arriving, reuse the request ID, so that the log after the snapshot is retained. A
+            // snapshot requested by an earlier process does not count.
             if (asked == 0 || !spool.isBusy()) {
                 request = context.host().clock().nanoTime() & Long.MAX_VALUE;
                 asked++;
@@ -130,7 +134,7 @@ final class StateTransfer {
         engine.appendWanted(which, before);
     }
 
-    /** A member needs a snapshot; one of the others sends it, another one each time that it has to ask again. */
+    /** Handles a snapshot request. One voter sends the snapshot, and each repeated request selects the next voter. */
     void wanted(long member, Progress progress, long which, long times) {
         List<Long> others = new ArrayList<>(progress.membership().voters());
         others.remove(member);
@@ -145,7 +149,7 @@ final class StateTransfer {
         }
     }
 
-    /** A snapshot begins to arrive; on its own thread. */
+    /** Starts receiving a snapshot. Called on the receiving thread, not the apply thread. */
     SnapshotReceiver receive(byte[] message) throws IOException {
         return spool.receive(SnapshotHead.decode(message), head -> {
             if (!agent.offer(() -> arrived(head))) {
@@ -163,7 +167,7 @@ final class StateTransfer {
             return;
         }
         try {
-            // Durable first: the place counts for the old state and for the new one.
+            // Save the checkpoint first. It is valid for both the old and the new state.
             place.takeKey(head.key());
             place.replacing(head.place());
         } catch (ClusterException e) {
@@ -173,7 +177,7 @@ final class StateTransfer {
         } catch (IOException e) {
             context.host().fatal("the disk refused the place in the shared log: " + e.getMessage(), e);
         }
-        // In a task of its own, which comes once the disk is done.
+        // Use a new task, which runs after the disk write has completed.
         if (!agent.offer(() -> install(head))) {
             spool.forget();
         }

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Trims the log where a majority of the members has its state durable, so that the loss of one disk loses nothing. What
- * a member needs that is being sent a snapshot stays for a while. All members reckon, whoever leads trims. Lives on the
- * thread that applies.
+ * Trims the log up to the position that a majority has made durable, so that losing one disk loses no data. Records
+ * needed by a member that receives a snapshot are retained for a while. All members compute the position, but only the
+ * leader trims. Runs on the apply thread.
  */
 final class Trimmer {
     private static final Logger LOG = LoggerFactory.getLogger(Trimmer.class);
@@ -34,18 +34,22 @@ final class Trimmer {
      */
     private record Hold(long request, long position, long until, long smallestLag) {}
 
-    /** @param kept how much stays for members that are away for a moment */
+    /**
+     * Creates a trimmer.
+     *
+     * @param kept the number of records retained for lagging members
+     */
     Trimmer(SharedLog log, long kept) {
         this.log = log;
         this.kept = kept;
     }
 
-    /** The last position that the log has forgotten, as far as this member knows. */
+    /** Returns the last trimmed position known to this member. */
     long trimmed() {
         return trimmed;
     }
 
-    /** The log says what it has forgotten. */
+    /** Records that the log is trimmed up to a position. */
     void beginsBehind(long position) {
         trimmed = Math.max(trimmed, position);
     }
@@ -103,7 +107,7 @@ final class Trimmer {
         log.trim(upTo, new Completion<>() {
             @Override
             public void done(Long position) {
-                // The next time there is more.
+                // Nothing to do until the next trim.
             }
 
             @Override

@@ -3,12 +3,12 @@ package dev.quoin.consensus.sharedlog.runtime;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; benchmarks/shared-log measures the cost.
+ * This module's optimizations. Zero or false disables one; benchmarks/shared-log measures the effect.
  *
- * @param ownRecords a member carries out its own record once the log has put it right behind the known ones. A single
- *     client waits less; the record is compared when it is read
- * @param gatherCommands a busy member waits for up to so many commands before it appends. The log has fewer commits to
- *     make; a command waits until earlier ones of its member are carried out
+ * @param ownRecords a member applies its own record as soon as it is acknowledged directly after the known ones. This
+ *     lowers a single client's latency; the record is verified when it is read
+ * @param gatherCommands a busy member collects up to this many commands before it appends. The log commits less often,
+ *     but a command waits until the member's earlier commands are applied
  */
 record Tuning(boolean ownRecords, int gatherCommands) {
     /** Reads the knobs. */

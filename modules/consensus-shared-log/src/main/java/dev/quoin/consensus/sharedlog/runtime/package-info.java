@@ -1,14 +1,15 @@
 /**
- * Runs a member on a shared log: two threads and what they hand each other.
+ * Runs a member on a shared log, with two threads.
  *
  * <ul>
- *   <li><b>shared-log</b> ({@code SharedLogMember}) appends. It puts all that waits into as few appends as possible, a
- *       few of which are under way at a time, and sees to it that somebody leads.
- *   <li><b>shared-log-apply</b> ({@code LogFeeder}) reads. It carries out what all members have appended, trims the
- *       log, and takes and gives snapshots.
+ *   <li><b>shared-log</b> ({@code EngineThread}) appends. It batches queued records, keeps a few appends in flight, and
+ *       ensures that there is a leader.
+ *   <li><b>shared-log-apply</b> ({@code LogFeeder}) reads. It applies the records of all members, trims the log, and
+ *       sends and installs snapshots.
  * </ul>
  *
- * <p>Nothing is acknowledged because an append was: a command is done when it is read back, and so is a barrier.
+ * <p>An acknowledged append alone completes nothing: a command or read barrier completes only when the apply thread has
+ * processed its record.
  */
 @NullMarked
 package dev.quoin.consensus.sharedlog.runtime;

@@ -13,26 +13,26 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends the state to members that have asked for it: to each one snapshot at a time, and to a few members at once. */
+/** Sends requested snapshots: one at a time per member, and to a limited number of members at once. */
 public final class OutgoingSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(OutgoingSnapshots.class);
     private static final int MOST = 4;
 
     private final PeerTransport peers;
     private final Set<Long> receiving = ConcurrentHashMap.newKeySet();
-    /** By member, the last request that was answered. The thread that applies alone uses it. */
+    /** The last request served for each member. Used only by the apply thread. */
     private final Map<Long, Long> answered = new HashMap<>();
 
-    /** Over the links between members. */
+    /** Creates a sender that uses the peer transport. */
     public OutgoingSnapshots(PeerTransport peers) {
         this.peers = peers;
     }
 
     /**
-     * Sends the state as it is now, unless the request was answered before.
+     * Sends a snapshot of the current state, unless this request was already served.
      *
-     * @param key the key of the log in its encrypted form, or nothing
-     * @param open opens the snapshot of that state
+     * @param key the log's wrapped key, or an empty array
+     * @param open opens the snapshot
      */
     public void send(long member, long request, Progress now, byte[] key, Supplier<SnapshotSource> open) {
         boolean again = Long.valueOf(request).equals(answered.get(member));

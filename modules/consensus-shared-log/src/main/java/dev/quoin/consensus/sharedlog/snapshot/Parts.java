@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file of one snapshot: its parts, each behind its length. Where files have to be encrypted, this process alone has
- * the key, since nobody reads the file later. For one thread at a time.
+ * A temporary snapshot file of length-prefixed parts. If encryption is enabled, the key exists only in this process,
+ * because no later process reads the file. Not thread-safe.
  */
 final class Parts {
     private final Disk disk;
@@ -20,7 +20,7 @@ final class Parts {
     private final DiskFile file;
     private long size;
 
-    /** Begins a file in place of the one that is there. */
+    /** Creates the file, replacing any existing one. */
     Parts(Disk disk, Path path) throws IOException {
         this.disk = disk;
         this.path = path;
@@ -38,7 +38,7 @@ final class Parts {
         size += out.capacity();
     }
 
-    /** All of it is there, or no more is wanted. */
+    /** Closes the file after the last part or an aborted transfer. */
     void end() throws IOException {
         file.close();
     }

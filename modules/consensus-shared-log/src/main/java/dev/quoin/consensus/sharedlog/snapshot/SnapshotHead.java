@@ -15,13 +15,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The message ahead of a snapshot.
+ * The header message that precedes a snapshot.
  *
- * @param meta its place among the entries
- * @param position the position up to which it holds everything
- * @param numbering the indexes of positions
- * @param claim who led there
- * @param key the key of the log in its encrypted form, or nothing
+ * @param meta the snapshot's index, term and membership
+ * @param position the log position that the snapshot covers
+ * @param numbering the mapping from positions to indexes
+ * @param claim the leader's claim at that position
+ * @param key the log's wrapped key, or an empty array
  */
 public record SnapshotHead(SnapshotMeta meta, long position, Numbering numbering, Claim claim, byte[] key) {
     private static final byte VERSION = 1;
@@ -48,7 +48,11 @@ public record SnapshotHead(SnapshotMeta meta, long position, Numbering numbering
         ids.stream().sorted().forEach(out::putLong);
     }
 
-    /** @throws IOException for a message that is none */
+    /**
+     * Decodes a header.
+     *
+     * @throws IOException if the message is invalid
+     */
     public static SnapshotHead decode(byte[] message) throws IOException {
         ByteBuffer in = ByteBuffer.wrap(message);
         try {
@@ -82,7 +86,7 @@ public record SnapshotHead(SnapshotMeta meta, long position, Numbering numbering
         return ids;
     }
 
-    /** Returns the place of a member that has this state. */
+    /** Returns the checkpoint of a member that has installed this snapshot. */
     public Place place() {
         NavigableMap<Long, Claim> claims = new TreeMap<>();
         claims.put(meta.index(), claim);

@@ -12,38 +12,38 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a snapshot in, one at a time. It lies in a file until all of it is there, because the state machine takes it on
- * the thread that applies, and waits for nobody. A crash loses the file, and the member asks again.
+ * Receives one snapshot at a time into a temporary file. The state machine installs it on the apply thread, which must
+ * not wait for the network. After a crash the file is discarded and the member requests another snapshot.
  */
 public final class Spool {
     private final Disk disk;
     private final Path file;
-    /** Whether a snapshot arrives, or waits to be installed. */
+    /** True while a snapshot is arriving or awaits installation. */
     private final AtomicBoolean busy = new AtomicBoolean();
     /** The snapshot that arrives, or has arrived. */
     private volatile @Nullable Parts parts;
 
-    /** In a folder of the engine's. */
+    /** Creates a spool in the engine's directory. */
     public Spool(Disk disk, Path directory) {
         this.disk = disk;
         this.file = directory.resolve("incoming.tmp");
     }
 
-    /** Removes what a former process has left. */
+    /** Removes a file left by an earlier process. */
     public void clean() throws IOException {
         disk.delete(file);
     }
 
-    /** Returns whether a snapshot is on its way in. */
+    /** Returns true while a snapshot is arriving or awaits installation. */
     public boolean isBusy() {
         return busy.get();
     }
 
     /**
-     * Begins to receive.
+     * Starts receiving a snapshot.
      *
-     * @param arrived gets the snapshot's head once all of it is there; {@link #install} or {@link #forget} must follow
-     * @throws IOException when another one is on its way in, or the disk refuses
+     * @param arrived receives the header when the snapshot is complete; {@link #install} or {@link #forget} must follow
+     * @throws IOException if another snapshot is in progress or disk access fails
      */
     public SnapshotReceiver receive(SnapshotHead head, Consumer<SnapshotHead> arrived) throws IOException {
         if (!busy.compareAndSet(false, true)) {
@@ -75,12 +75,12 @@ public final class Spool {
         }
     }
 
-    /** Makes room for the next one. */
+    /** Deletes the file and allows the next snapshot. */
     public void forget() {
         try {
             disk.delete(file);
         } catch (IOException e) {
-            // The next one takes its place, or the next start removes it.
+            // The next snapshot or the next startup removes the file.
         }
         busy.set(false);
     }

@@ -1,4 +1,4 @@
-/** Snapshots between members, for one that the shared log does not reach any more. */
+/** Snapshot transfer to members whose position precedes the start of the shared log. */
 @NullMarked
 package dev.quoin.consensus.sharedlog.snapshot;
 

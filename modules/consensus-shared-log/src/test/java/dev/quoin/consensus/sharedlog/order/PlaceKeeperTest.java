@@ -23,7 +23,7 @@ class PlaceKeeperTest {
         return new PlaceKeeper(new PlaceFile(disk, FOLDER, new MemberIdentity(7, 2)), new LogKey(disk, FOLDER, 7), 0);
     }
 
-    /** Such a member would offer a new key, and write what nobody else can read. */
+    /** Such a member would propose a new key and write records that the others cannot read. */
     @Test
     void aMemberWithoutTheKeyDoesNotStart() throws IOException {
         disk.createDirectories(FOLDER);

@@ -47,7 +47,7 @@ class LogKeyTest {
     }
 
     @Test
-    void whatWasChangedIsRefused() throws IOException {
+    void rejectsModifiedRecords() throws IOException {
         LogKey key = open();
         key.take(key.create());
         byte[] whole = key.encrypt(COMMAND).encode();
@@ -62,7 +62,7 @@ class LogKeyTest {
     }
 
     @Test
-    void aKeyThatWasLostIsNamed() throws IOException {
+    void reportsMissingKeyFile() throws IOException {
         LogKey key = open();
         key.take(key.create());
         LogRecord encrypted = key.encrypt(COMMAND);

@@ -36,7 +36,7 @@ class PlaceFileTest {
     }
 
     @Test
-    void aPlaceSurvivesACrash() throws IOException {
+    void checkpointSurvivesCrash() throws IOException {
         file.open(0);
         file.save(place());
         disk.crash();
@@ -53,7 +53,7 @@ class PlaceFileTest {
     }
 
     @Test
-    void aMemberReadsOnWhereItsStateEnds() {
+    void resumesAfterAppliedState() {
         Place place = place().durable(40, 33, 1);
         assertThat(place.resume(40)).as("what follows has no effect").isEqualTo(33);
         assertThat(place.resume(50)).isEqualTo(NUMBERING.positionOf(50));
@@ -63,7 +63,7 @@ class PlaceFileTest {
     }
 
     @Test
-    void damageIsNamed() throws IOException {
+    void reportsCorruption() throws IOException {
         file.save(place());
         Path path = FOLDER.resolve("place");
         byte[] whole = disk.content(path);
@@ -87,7 +87,7 @@ class PlaceFileTest {
     }
 
     @Test
-    void aMissingPlaceAndAnotherMembersAreRefused() throws IOException {
+    void rejectsMissingOrForeignCheckpoint() throws IOException {
         refused("says nothing of the shared log");
         file.save(place());
         assertThatThrownBy(() -> new PlaceFile(disk, FOLDER, new MemberIdentity(1, 3)).open(30))

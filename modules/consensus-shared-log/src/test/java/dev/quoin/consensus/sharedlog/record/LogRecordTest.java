@@ -13,7 +13,7 @@ class LogRecordTest {
     private static final Writer WRITER = new Writer(-7, 1 << 31);
 
     @Test
-    void whatIsWrittenIsRead() {
+    void roundTripsRecords() {
         for (long number : new long[] {0, 1, 127, 128, 1L << 35, Long.MAX_VALUE, -1}) {
             LogRecord record = new LogRecord(RecordKind.COMMAND, WRITER, number, number, new byte[] {1, 2});
             LogRecord read = LogRecord.decode(record.encode(), 1);
@@ -39,7 +39,7 @@ class LogRecordTest {
     }
 
     @Test
-    void whatOthersHaveWrittenIsRefusedWithItsPosition() {
+    void rejectsForeignRecordsWithPosition() {
         for (byte[] foreign : List.of(new byte[] {99, 0, 0, 0}, new byte[] {1, 2, 3}, new byte[0], new byte[] {0})) {
             assertThatThrownBy(() -> LogRecord.decode(foreign, 42))
                     .isInstanceOf(ClusterException.class)

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Members whose disks want encryption hide their commands from whoever keeps the log. */
+/** Tests that members with encryption enabled hide their commands from the log service. */
 class EncryptionTest {
     private final Simulation simulation = new Simulation(1);
     private final SimulatedLog log = SimulatedLog.apart(simulation, Duration.ZERO);
@@ -52,7 +52,7 @@ class EncryptionTest {
         cluster.awaitAgreement();
     }
 
-    /** Returns all that the log holds, as text. */
+    /** Returns the log's content as text. */
     private String content() {
         List<String> texts = new ArrayList<>();
         log.content().client().read(0, Integer.MAX_VALUE, new Completion<>() {
@@ -71,7 +71,7 @@ class EncryptionTest {
     }
 
     @Test
-    void theLogHoldsNoCommandInClear() {
+    void logContainsNoPlaintextCommands() {
         SimMember leader = startedWith("a");
         cluster.proposeAndAwait(leader, "secret 1", "secret 2");
         cluster.proposeAndAwait(cluster.member(2), "secret 3");
@@ -119,7 +119,7 @@ class EncryptionTest {
     }
 
     @Test
-    void theKeyThatIsMissingIsNamed() {
+    void reportsMissingMasterKey() {
         SimMember late = cluster.member(3);
         giveKeys(cluster.member(1), true, "a");
         giveKeys(cluster.member(2), true, "a");
@@ -144,7 +144,7 @@ class EncryptionTest {
 
     /** Such a member never reads the record with the key. */
     @Test
-    void whoJoinsByASnapshotGetsTheKeyWithIt() {
+    void joiningMemberReceivesKeyWithSnapshot() {
         SimMember leader = startedWith("a");
         for (int i = 0; i < 100; i++) {
             cluster.proposeAndAwait(leader, "secret " + i);

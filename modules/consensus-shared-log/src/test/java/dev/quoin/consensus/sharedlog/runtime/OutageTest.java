@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The log is not what it should be, or nobody has anything to write. */
+/** Tests corrupt and foreign logs, leader changes and idle clusters. */
 class OutageTest {
     private static final Map<String, String> CONFIG = Map.of("snapshot-catchup-entries", "100");
 
@@ -49,9 +49,9 @@ class OutageTest {
         assertThat(SimCluster.commandsOf(leader)).containsExactly("a", "b", "c");
     }
 
-    /** A member that had not read what was lost writes on; the others must not follow it. */
+    /** A member that never read the lost records appends new ones. The others must not apply them. */
     @Test
-    void whoHasReadWhatWasLostDoesNotGoOnWithAnything() {
+    void memberThatReadLostRecordsStopsApplying() {
         SimMember leader = started();
         SimMember behind = cluster.members().stream()
                 .filter(member -> member != leader)
@@ -112,9 +112,9 @@ class OutageTest {
         stranger.close();
     }
 
-    /** What a leader proposes as such, an end of a lease, must not be carried out under the next one. */
+    /** A leader's own proposal, such as a lease expiry, must not be applied under the next leader. */
     @Test
-    void whatALeaderProposedComesToNothingUnderTheNextOne() {
+    void dropsLeaderProposalAfterLeaderChange() {
         SimMember leader = started();
         SimMember next = cluster.members().stream()
                 .filter(member -> member != leader)
@@ -133,7 +133,7 @@ class OutageTest {
         assertThat(SimCluster.commandsOf(next)).containsExactly("a", "b", "c", "d");
     }
 
-    /** Whoever leads gives signs, and nothing of them stays. */
+    /** The leader appends heartbeats, and they are trimmed. */
     @Test
     void anIdleClusterWritesLittleAndKeepsLittle() {
         started();

@@ -19,14 +19,14 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** Members whose state comes from elsewhere begin a new log. */
+/** Tests starting a new log from existing member state. */
 class SeededLogTest {
     private final Simulation simulation = new Simulation(1);
     private final SimulatedLog log = SimulatedLog.besideMembers(simulation);
     private final SharedLogEngineProvider engine = new SharedLogEngineProvider();
     private final SimCluster cluster = new SimCluster(simulation, log.under(engine), Map.of(), 3);
 
-    /** Stops all members with their state, and gives each an empty log behind that. */
+    /** Stops all members and gives each an empty log that is seeded from its state. */
     private void moveToNewLog(Predicate<SimMember> isUpToDate) throws IOException {
         cluster.startAll();
         SimMember leader = cluster.awaitLeader();
@@ -61,7 +61,7 @@ class SeededLogTest {
     }
 
     @Test
-    void membersWithTheSameStateGoOnWithIt() throws IOException {
+    void membersWithEqualStateContinue() throws IOException {
         moveToNewLog(member -> true);
         cluster.startAll();
         SimMember leader = cluster.awaitLeader();
@@ -72,7 +72,7 @@ class SeededLogTest {
     }
 
     @Test
-    void aMemberWithAnOlderStateGetsThatOfTheOthers() throws IOException {
+    void memberWithOlderStateReceivesSnapshot() throws IOException {
         moveToNewLog(member -> member.id() != 2);
         cluster.member(1).start();
         cluster.member(3).start();
@@ -82,7 +82,7 @@ class SeededLogTest {
         assertThat(SimCluster.commandsOf(cluster.member(2))).containsExactly("a", "b", "c", "d");
     }
 
-    /** Else it would go on without what it has acknowledged. */
+    /** Otherwise it would lose writes that it has acknowledged. */
     @Test
     void aMemberWithANewerStateDoesNotJoin() throws IOException {
         moveToNewLog(member -> member.id() == 2);
@@ -97,7 +97,7 @@ class SeededLogTest {
     }
 
     @Test
-    void commandsThatTheStateDoesNotHoldAreRefused() {
+    void rejectsSeedWithUnappliedCommands() {
         SimMember member = cluster.member(1);
         SnapshotMeta state = new SnapshotMeta(3, 1, member.machine().membership());
         LoggedEntry command = new LoggedEntry(4, 1, LoggedEntry.Kind.COMMAND, List.of(), new byte[] {1});

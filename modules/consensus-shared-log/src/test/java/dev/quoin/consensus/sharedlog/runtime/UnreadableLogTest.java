@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** A leader ends leases by what it reads, so one that cannot read must not lead. */
+/** A leader expires leases based on the records it reads, so a member that cannot read must not lead. */
 class UnreadableLogTest {
     private final Simulation simulation = new Simulation(1);
     private final SimulatedLog log = SimulatedLog.apart(simulation, Duration.ZERO);
