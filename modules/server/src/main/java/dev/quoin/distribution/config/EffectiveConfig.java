@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats a node's effective configuration, either as a table with the origin of each value or as a file for {@code
- * --config-file}.
+ * Formats a node's effective configuration, either as a table with the origin of each value or as a file for
+ * {@code --config-file}.
  */
 public final class EffectiveConfig {
     static final String HIDDEN = "(hidden)";

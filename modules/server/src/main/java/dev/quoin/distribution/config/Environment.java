@@ -11,8 +11,8 @@ import java.util.TreeMap;
 
 /**
  * Reads the {@code QUOIN_} and {@code ETCD_} variables by etcd's rules: an empty variable counts as unset, a conflict
- * with a flag fails startup, and an unknown variable causes a warning. {@code QUOIN_} takes precedence over {@code
- * ETCD_}.
+ * with a flag fails startup, and an unknown variable causes a warning. {@code QUOIN_} takes precedence over
+ * {@code ETCD_}.
  */
 public final class Environment {
     private static final List<String> PREFIXES = List.of("QUOIN_", "ETCD_");

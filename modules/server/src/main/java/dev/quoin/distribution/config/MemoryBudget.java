@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The node's memory budget and its parts. The launcher computes them, because the heap size must be passed with {@code
- * -Xmx}: {@code lib/launcher/memory} holds the table, {@code docs/tuning.md} explains it.
+ * The node's memory budget and its parts. The launcher computes them, because the heap size must be passed with
+ * {@code -Xmx}: {@code lib/launcher/memory} holds the table, {@code docs/tuning.md} explains it.
  */
 public final class MemoryBudget {
     /** The system property that the launcher sets: {@code all=BYTES,heap=BYTES,...}. */

@@ -144,8 +144,8 @@ public final class Settings {
     }
 
     /**
-     * Returns a provider's values. If a key is unset and the node has a key of the same name, such as {@code
-     * heartbeat-interval}, it inherits the node's value.
+     * Returns a provider's values. If a key is unset and the node has a key of the same name, such as
+     * {@code heartbeat-interval}, it inherits the node's value.
      */
     public ConfigValues of(Provider provider) {
         Map<String, String> own = new LinkedHashMap<>();

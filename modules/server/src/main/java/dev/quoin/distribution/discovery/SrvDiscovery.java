@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The initial cluster from DNS, {@code --discovery-srv}: {@code _etcd-server-ssl._tcp} gives members with https, {@code
- * _etcd-server._tcp} those without. A record that resolves to one of this member's own peer URLs is this member; the
- * others are named by number, as in etcd.
+ * The initial cluster from DNS, {@code --discovery-srv}: {@code _etcd-server-ssl._tcp} gives members with https,
+ * {@code _etcd-server._tcp} those without. A record that resolves to one of this member's own peer URLs is this member;
+ * the others are named by number, as in etcd.
  */
 public final class SrvDiscovery {
     private static final Logger LOG = LoggerFactory.getLogger(SrvDiscovery.class);

@@ -11,8 +11,8 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.InitialDirContext;
 
 /**
- * Looks up SRV records with the JDK's DNS client, at the name servers of the system, or at those that {@code
- * java.naming.provider.url} names. Only string attributes are read, so JNDI deserializes no objects.
+ * Looks up SRV records with the JDK's DNS client, at the name servers of the system, or at those that
+ * {@code java.naming.provider.url} names. Only string attributes are read, so JNDI deserializes no objects.
  */
 @SuppressWarnings("BanJNDI")
 final class SrvRecords {

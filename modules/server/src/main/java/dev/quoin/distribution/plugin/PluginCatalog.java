@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All discovered providers. Selected bundled plugins are already in the boot layer. Third-party plugins in {@code
- * plugins/} are always loaded, so that their names and flags are known. Other bundled plugins are loaded on demand, to
- * save startup time.
+ * All discovered providers. Selected bundled plugins are already in the boot layer. Third-party plugins in
+ * {@code plugins/} are always loaded, so that their names and flags are known. Other bundled plugins are loaded on
+ * demand, to save startup time.
  */
 public final class PluginCatalog {
     /** Replaces the jar path in messages about an embedding program's plugins. */

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A bbolt file opened for reading. Every page is validated when it is read, so any read may throw a {@link
- * BboltException} that names a corrupt page. {@link #check} validates the whole file. The file is not locked, and must
- * not be written while it is open.
+ * A bbolt file opened for reading. Every page is validated when it is read, so any read may throw a
+ * {@link BboltException} that names a corrupt page. {@link #check} validates the whole file. The file is not locked,
+ * and must not be written while it is open.
  */
 public final class BboltFile implements Closeable {
     private final PageFile pages;
