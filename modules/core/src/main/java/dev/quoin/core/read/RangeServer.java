@@ -70,7 +70,7 @@ public final class RangeServer {
         RangeRead read = new RangeRead(view, query, headers.encode(view.revision()), call::allocate, heap);
         // A scan of the past skips deleted keys, so the number of keys that it returns does not bound its work.
         boolean isBounded = query.range().single() || view.isHead(view.checkRevision(query.revision()));
-        if (isBounded && tuning.loopKeys() > 0 && read.step(tuning.loopKeys(), LOOP_BYTES, false)) {
+        if (isBounded && tuning.loopKeys() > 0 && stepOnLoop(read)) {
             finish(call, query, read, begun);
             return;
         }
@@ -79,6 +79,16 @@ public final class RangeServer {
         if (!readers.offer(slices)) {
             slices.close();
             Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+        }
+    }
+
+    private boolean stepOnLoop(RangeRead read) {
+        try {
+            return read.step(tuning.loopKeys(), LOOP_BYTES, false);
+        } catch (RuntimeException e) {
+            // Otherwise its share of the heap budget would be lost for good.
+            read.close();
+            throw e;
         }
     }
 

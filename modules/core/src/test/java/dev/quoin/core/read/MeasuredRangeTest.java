@@ -2,6 +2,7 @@ package dev.quoin.core.read;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -108,6 +109,24 @@ class MeasuredRangeTest {
                         .code)
                 .as("a smaller one afterwards")
                 .isEqualTo(StatusCode.OK);
+    }
+
+    @Test
+    void returnsHeapBudgetIfSortedRangeIsRefusedOnTheEventLoop() {
+        StoreTxn txn = store.begin();
+        for (String key : List.of("x1", "x2", "x3")) {
+            txn.put(key.getBytes(UTF_8), new byte[400_000], 0, 400_000, 0);
+        }
+        txn.endRequest();
+        store.commit(txn, 2);
+        RangeRequest.Builder sorted = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("x"))
+                .setSortTarget(SortTarget.MOD)
+                .setSortOrder(SortOrder.DESCEND);
+        RangeRequest all = sorted.setRangeEnd(ByteString.copyFromUtf8("y")).build();
+        assertThatThrownBy(() -> ask(all, false)).hasMessage("etcdserver: too many requests");
+        RangeRequest first = sorted.setRangeEnd(ByteString.copyFromUtf8("x2")).build();
+        assertThat(ask(first, false).code).isEqualTo(StatusCode.OK);
     }
 
     private static RangeRequest.Builder everything() {
