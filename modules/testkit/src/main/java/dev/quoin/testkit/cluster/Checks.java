@@ -1,7 +1,9 @@
 package dev.quoin.testkit.cluster;
 
+import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.MemberChange;
+import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.SnapshotMeta;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.Table;
@@ -13,6 +15,7 @@ import dev.quoin.testkit.history.StateHistory;
 import dev.quoin.testkit.history.Violations;
 import dev.quoin.testkit.host.Simulation;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /** All that is checked while a cluster runs, fed by what members do. */
@@ -61,6 +64,23 @@ final class Checks implements Violations {
                         + ledger.store().revision() + ": " + oneLine(request));
     }
 
+    /** Checks that a member that has applied its whole log counts quorums by the configuration in its store. */
+    void configuration(ClusterMember member) {
+        ConsensusStatus status = member.running().status();
+        if (status.appliedIndex() == status.lastIndex()) {
+            Membership stored = member.storedMembership();
+            require(
+                    status.membership().equals(stored),
+                    () -> member.name() + " uses another configuration than its store at index " + status.lastIndex()
+                            + ": " + describe(status.membership()) + "; stored: " + describe(stored));
+        }
+    }
+
+    /** Sorts the IDs, because the order of a set differs between JVMs. */
+    private static String describe(Membership membership) {
+        return "voters " + new TreeSet<>(membership.voters()) + ", learners " + new TreeSet<>(membership.learners());
+    }
+
     /** Returns the number of snapshots that members have installed. */
     long snapshots() {
         return snapshots;
@@ -72,7 +92,8 @@ final class Checks implements Violations {
     }
 
     static String oneLine(Object message) {
-        return message.toString().replaceAll("\\s+", " ").trim();
+        String text = message.toString().replace(KeyClient.PADDING, "...");
+        return text.replaceAll("\\s+", " ").trim();
     }
 
     /** Watches one member's state machine in one life of its process. */

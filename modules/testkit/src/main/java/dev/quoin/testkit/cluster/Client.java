@@ -45,7 +45,9 @@ abstract class Client {
     }
 
     final void rest() {
-        world.simulation.after(Duration.ofNanos(random.nextLong(1_000_000, mostPauseMillis() * 1_000_000)), () -> {
+        long idle = Math.max(0, world.clientsIdleUntil - world.simulation.now());
+        long pause = random.nextLong(1_000_000, mostPauseMillis() * 1_000_000);
+        world.simulation.after(Duration.ofNanos(idle + pause), () -> {
             if (!stopped) {
                 next();
             }

@@ -1,12 +1,15 @@
 package dev.quoin.testkit.cluster;
 
 import com.google.protobuf.Message;
+import dev.quoin.api.consensus.Membership;
+import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -14,12 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /** A member under simulation: a machine, and one process after the other on it. */
 final class ClusterMember {
+    /** The role of the event loop that handles the calls of clients. */
+    static final String LOOP = "client-loop";
+
     private static final int LOOP_INBOX = 1 << 14;
 
     private final MemberSite site;
     private final Opener opener;
     private final RandomGenerator random;
     private @Nullable Process process;
+    private @Nullable StateMachine machine;
     private boolean retired;
     private boolean paused;
 
@@ -87,13 +94,22 @@ final class ClusterMember {
         return now.member;
     }
 
+    void setMachine(StateMachine opened) {
+        machine = opened;
+    }
+
+    /** Returns the configuration in the store of the running process. */
+    Membership storedMembership() {
+        return Objects.requireNonNull(machine).membership();
+    }
+
     void start() {
         if (process != null) {
             // It has ended by itself.
             kill();
         }
         RunningMember member = opener.open(site);
-        Process started = new Process(member, site.host().startAgent("client-loop", LOOP_INBOX, () -> {}));
+        Process started = new Process(member, site.host().startAgent(LOOP, LOOP_INBOX, () -> {}));
         process = started;
         member.whenReady(() -> started.ready = true);
         member.start();

@@ -18,14 +18,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a seed, in one thread and in virtual time. The run founds a cluster and lets clients use it while faults
- * happen. Then it mends everything, and waits until all members agree, all watches are complete and all leases have
- * ended. The same seed gives the same run.
+ * happen, as its {@link Scenario} directs. Then it mends everything, and waits until all members agree, all watches are
+ * complete and all leases have ended. The same seed gives the same run.
  */
 public final class ClusterRun {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int KEY_CLIENTS = 5;
     private static final int LEASE_CLIENTS = 2;
+    private static final int LONG_LEASE_CLIENTS = 12;
     private static final int WATCH_CLIENTS = 4;
+    private static final Duration CONFIGURATION_CHECK_INTERVAL = Duration.ofMillis(50);
 
     private final long seed;
     private final World world;
@@ -35,6 +37,7 @@ public final class ClusterRun {
     private int founders;
     private final List<WatchClient> watchers = new ArrayList<>();
     private final List<Client> users = new ArrayList<>();
+    private final List<LongLeaseClient> longLeases = new ArrayList<>();
 
     private ClusterRun(long seed, MemberFactory factory, int traceLines) {
         this.seed = seed;
@@ -87,7 +90,12 @@ public final class ClusterRun {
     }
 
     private Roster found() {
-        int size = random.nextInt(8) == 0 ? 1 : random.nextInt(4) == 0 ? 5 : 3;
+        int size = switch (world.scenario) {
+            case SOLE_VOTER -> 1;
+            case SLOW_LINKS -> random.nextBoolean() ? 5 : 3;
+            case MIXED, LARGE_REQUESTS -> random.nextInt(8) == 0 ? 1 : random.nextInt(4) == 0 ? 5 : 3;
+            default -> random.nextInt(4) == 0 ? 5 : 3;
+        };
         List<KnownPeer> founders = new ArrayList<>();
         for (int i = 1; i <= size; i++) {
             founders.add(KnownPeer.named("m" + i));
@@ -105,12 +113,76 @@ public final class ClusterRun {
 
     private void all() {
         world.members.forEach(roster::start);
+        if (world.scenario == Scenario.SLOW_LINKS) {
+            world.simulation.runUntil("all members are ready", this::isServing, PATIENCE);
+            // A follower's read takes about a second: two round trips with five members, and one with three.
+            world.network.setLatency(Duration.ofMillis(random.nextInt(200, 300) * (founders == 5 ? 1L : 2L)));
+        }
         startClients();
+        if (world.scenario == Scenario.LONG_LEASES) {
+            skipToCheckpoint();
+        }
+        checkConfigurations();
         nemesis.start();
-        world.simulation.runFor(Duration.ofMillis(5000 + random.nextInt(7000)));
+        world.simulation.runFor(Duration.ofMillis(faultMillis()));
         nemesis.stop();
         world.simulation.runFor(Duration.ofMillis(random.nextInt(1500)));
+        if (world.scenario == Scenario.FAULTY_MEMBER) {
+            serveWithFaultyMember();
+        } else if (world.scenario == Scenario.SLOW_LINKS) {
+            new Liveness(world, "the links are slow").check(roster.members());
+        }
+        settle();
+    }
+
+    private int faultMillis() {
+        return switch (world.scenario) {
+            case FAULTY_MEMBER -> random.nextInt(1000, 4000);
+            case LONG_LEASES, INSTALLING_LEADER, LARGE_REQUESTS -> random.nextInt(4000, 7000);
+            default -> random.nextInt(5000, 12_000);
+        };
+    }
+
+    /** Pauses all members and clients for the checkpoint interval. Unlike idle time with heartbeats, this is free. */
+    private void skipToCheckpoint() {
+        world.simulation.runUntil("all members are ready", this::isServing, PATIENCE);
+        world.simulation.runFor(Duration.ofSeconds(1));
+        world.fault("pauses all members until leases are checkpointed");
+        world.clientsIdleUntil = world.simulation.now() + LongLeaseClient.CHECKPOINT_INTERVAL.toNanos();
+        world.members.forEach(ClusterMember::pause);
+        world.simulation.runFor(LongLeaseClient.CHECKPOINT_INTERVAL);
+        world.members.forEach(ClusterMember::resume);
+    }
+
+    private void checkConfigurations() {
+        for (ClusterMember member : world.members) {
+            if (member.isReady()) {
+                world.checks.configuration(member);
+            }
+        }
+        world.simulation.after(CONFIGURATION_CHECK_INTERVAL, this::checkConfigurations);
+    }
+
+    private boolean isServing() {
+        return world.leader() != null && world.members.stream().allMatch(ClusterMember::isReady);
+    }
+
+    private void serveWithFaultyMember() {
+        world.simulation.runUntil("all members are ready", this::isServing, PATIENCE);
+        ClusterMember any = world.members.get(random.nextInt(founders));
+        ClusterMember faulty = random.nextInt(4) == 0 ? any : world.leaderOr(any);
+        List<PermanentFault> faults = List.of(PermanentFault.values());
+        PermanentFault fault = faults.get(random.nextInt(faults.size()));
+        fault.inflict(world, faulty);
+        new Liveness(world, faulty.name() + " is faulty (" + fault + ")")
+                .check(world.members.stream().filter(member -> member != faulty).toList());
+        PermanentFault.reset(world, faulty);
+        roster.start(faulty);
+    }
+
+    private void settle() {
         users.forEach(Client::stop);
+        longLeases.forEach(LongLeaseClient::release);
         watchers.forEach(WatchClient::settle);
         world.simulation.runUntil("all members agree", this::agree, PATIENCE);
         world.simulation.runUntil(
@@ -132,13 +204,22 @@ public final class ClusterRun {
         for (int i = 0; i < LEASE_CLIENTS; i++) {
             users.add(new LeaseClient(world, i));
         }
-        if (random.nextBoolean()) {
+        boolean changesMembers = switch (world.scenario) {
+            case MIXED -> random.nextBoolean();
+            case OVERTAKING_SNAPSHOTS, SOLE_VOTER -> true;
+            default -> false;
+        };
+        if (changesMembers) {
             users.add(new MembershipClient(world, roster));
+        }
+        for (int i = 0; world.scenario == Scenario.LONG_LEASES && i < LONG_LEASE_CLIENTS; i++) {
+            longLeases.add(new LongLeaseClient(world, LEASE_CLIENTS + i));
         }
         for (int i = 0; i < WATCH_CLIENTS; i++) {
             watchers.add(new WatchClient(world, i));
         }
         users.forEach(Client::start);
+        longLeases.forEach(Client::start);
         watchers.forEach(Client::start);
     }
 

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class KeyClient extends Client {
     static final int KEYS = 12;
 
+    /** Three values with this suffix fill more than one page of a watch response. */
+    static final String PADDING = "x".repeat(24 << 10);
+
     private static final int HASH_EVERY = 16;
 
     private final Operations operations;
@@ -93,7 +96,7 @@ final class KeyClient extends Client {
         ByteString key = key();
         DeleteRangeRequest request = DeleteRangeRequest.newBuilder()
                 .setKey(key)
-                .setRangeEnd(random.nextInt(3) == 0 ? next(key) : ByteString.EMPTY)
+                .setRangeEnd(random.nextInt(3) == 0 ? rangeEnd(key, width()) : ByteString.EMPTY)
                 .setPrevKv(random.nextBoolean())
                 .build();
         long began = operations.begin();
@@ -107,14 +110,27 @@ final class KeyClient extends Client {
         });
     }
 
-    /** Another key, so that one revision changes two. */
-    private static ByteString beside(ByteString key) {
-        return ByteString.copyFromUtf8(key((key.byteAt(1) - 'a' + 1) % KEYS));
+    /** Chooses the number of keys for a request that changes several. */
+    private int width() {
+        return world.scenario == Scenario.LARGE_REQUESTS || random.nextInt(4) == 0 ? random.nextInt(2, KEYS) : 2;
     }
 
-    /** So that a range of two keys is meant. */
-    private static ByteString next(ByteString key) {
-        return ByteString.copyFrom(new byte[] {key.byteAt(0), (byte) (key.byteAt(1) + 2)});
+    private static ByteString keyAfter(ByteString key, int distance) {
+        return ByteString.copyFromUtf8(key((key.byteAt(1) - 'a' + distance) % KEYS));
+    }
+
+    private static ByteString rangeEnd(ByteString key, int width) {
+        return ByteString.copyFrom(new byte[] {key.byteAt(0), (byte) (key.byteAt(1) + width)});
+    }
+
+    private void addPuts(TxnRequest.Builder txn, ByteString key, boolean padded) {
+        int width = padded ? 5 : width();
+        for (int i = 1; i < width; i++) {
+            ByteString value = padded ? value().concat(ByteString.copyFromUtf8(PADDING)) : value();
+            txn.addSuccess(RequestOp.newBuilder()
+                    .setRequestPut(
+                            PutRequest.newBuilder().setKey(keyAfter(key, i)).setValue(value)));
+        }
     }
 
     private void txn(ClusterMember member) {
@@ -129,9 +145,11 @@ final class KeyClient extends Client {
                         .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value())))
                 .addFailure(RequestOp.newBuilder()
                         .setRequestRange(RangeRequest.newBuilder().setKey(key)));
-        if (random.nextInt(3) == 0) {
-            txn.addSuccess(RequestOp.newBuilder()
-                    .setRequestPut(PutRequest.newBuilder().setKey(beside(key)).setValue(value())));
+        if (world.scenario == Scenario.LARGE_REQUESTS) {
+            txn.clearCompare();
+            addPuts(txn, key, random.nextInt(50) == 0);
+        } else if (random.nextInt(3) == 0) {
+            addPuts(txn, key, false);
         }
         TxnRequest request = txn.build();
         long began = operations.begin();

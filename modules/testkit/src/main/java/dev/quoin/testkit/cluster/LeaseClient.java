@@ -15,8 +15,9 @@ import java.time.Duration;
 /**
  * Holds one lease after the other: hangs keys on it, keeps it alive for a while, then lets it end or asks for its end.
  */
-final class LeaseClient extends Client {
+class LeaseClient extends Client {
     private static final int MOST_SECONDS = 3;
+    private static final int KEYS = 6;
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final LeaseHistory history;
@@ -48,7 +49,7 @@ final class LeaseClient extends Client {
                 case 0 -> revoke(member);
                 case 1 -> letGo();
                 case 2, 3, 4 -> put(member);
-                default -> renew(member);
+                default -> renew(member, lease);
             }
         }
     }
@@ -84,7 +85,7 @@ final class LeaseClient extends Client {
 
     private void put(ClusterMember member) {
         PutRequest request = PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("m" + number + "/" + random.nextInt(3)))
+                .setKey(ByteString.copyFromUtf8("m" + number + "/" + random.nextInt(KEYS)))
                 .setValue(ByteString.copyFromUtf8(name + "-" + ++puts))
                 .setLease(lease)
                 .build();
@@ -97,8 +98,7 @@ final class LeaseClient extends Client {
     }
 
     /** Renews a lease over a stream of its own each time, because only the truth of the answer is of interest. */
-    private void renew(ClusterMember member) {
-        long id = lease;
+    final void renew(ClusterMember member, long id) {
         long askedAt = world.simulation.now();
         boolean[] over = new boolean[1];
         SimCall[] call = new SimCall[1];

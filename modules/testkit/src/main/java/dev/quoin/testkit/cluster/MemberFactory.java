@@ -14,6 +14,19 @@ public interface MemberFactory {
     /** The tables that are the same on all members that have applied the same, whatever else they have done. */
     List<Table> replicatedTables();
 
+    /** Returns true if the agents with this role apply committed entries. */
+    default boolean isApplyThread(String role) {
+        return role.endsWith("apply");
+    }
+
+    /**
+     * Returns true if the agents with this role serve reads or watches and never wait for the store's writer. The
+     * simulator runs them between the transactions of one request.
+     */
+    default boolean isLockFreeReader(String role) {
+        return false;
+    }
+
     /**
      * Opens the parts of a new process of a member. Nothing runs yet.
      *

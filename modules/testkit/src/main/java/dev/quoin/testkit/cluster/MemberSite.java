@@ -77,6 +77,11 @@ public final class MemberSite {
         return taken;
     }
 
+    /** Returns the scenario of the run. */
+    public Scenario scenario() {
+        return Scenario.of(host.simulation().seed());
+    }
+
     /** Its surroundings. */
     public SimHost host() {
         return host;

@@ -6,7 +6,6 @@ import dev.quoin.protocol.rpc.MemberPromoteRequest;
 import dev.quoin.protocol.rpc.MemberRemoveRequest;
 import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds, promotes and removes members, and moves leadership. What becomes of it, the {@link Roster} learns from the log.
@@ -25,7 +24,7 @@ final class MembershipClient extends Client {
 
     @Override
     long mostPauseMillis() {
-        return 1500;
+        return world.scenario == Scenario.MIXED ? 1500 : 400;
     }
 
     @Override
@@ -39,16 +38,38 @@ final class MembershipClient extends Client {
         List<Long> learners = roster.learners();
         int voters = roster.voters().size();
         int dice = random.nextInt(10);
-        if (dice < 3) {
+        if (world.scenario == Scenario.SOLE_VOTER) {
+            alternate(learners);
+        } else if (dice < 3) {
             moveLeader();
         } else if (!learners.isEmpty() && dice < 7) {
             promote(member, learners.getFirst());
         } else if (voters < MOST_VOTERS && learners.isEmpty() && dice < 9) {
-            add(member);
+            add(member, random.nextInt(3) > 0);
         } else if (voters > LEAST_VOTERS || !learners.isEmpty()) {
             remove(member, learners, voters);
         } else {
             rest();
+        }
+    }
+
+    /**
+     * Adds a learner, promotes it and removes it. The leader stays: a follower may not learn of its leader's removal.
+     */
+    private void alternate(List<Long> learners) {
+        ClusterMember leader = world.leader();
+        if (leader == null) {
+            rest();
+            return;
+        }
+        List<Long> others =
+                roster.voters().stream().filter(id -> id != leader.id()).toList();
+        if (!learners.isEmpty()) {
+            promote(leader, learners.getFirst());
+        } else if (others.isEmpty()) {
+            add(leader, true);
+        } else {
+            remove(leader, others.getFirst());
         }
     }
 
@@ -67,14 +88,14 @@ final class MembershipClient extends Client {
                 reply -> {});
     }
 
-    private void add(ClusterMember member) {
+    private void add(ClusterMember member, boolean learner) {
         KnownPeer fresh = KnownPeer.named("n" + ++added);
         ask(
                 member,
                 EtcdMethods.MEMBER_ADD,
                 MemberAddRequest.newBuilder()
                         .addPeerURLs(fresh.url().toString())
-                        .setIsLearner(random.nextInt(3) > 0)
+                        .setIsLearner(learner)
                         .build(),
                 reply -> {});
     }
@@ -88,10 +109,13 @@ final class MembershipClient extends Client {
     }
 
     private void remove(ClusterMember member, List<Long> learners, int voters) {
-        @Nullable
-        Long id = !learners.isEmpty() && (voters <= LEAST_VOTERS || random.nextBoolean())
+        long id = !learners.isEmpty() && (voters <= LEAST_VOTERS || random.nextBoolean())
                 ? learners.getFirst()
                 : roster.voters().get(random.nextInt(voters));
+        remove(member, id);
+    }
+
+    private void remove(ClusterMember member, long id) {
         ask(
                 member,
                 EtcdMethods.MEMBER_REMOVE,

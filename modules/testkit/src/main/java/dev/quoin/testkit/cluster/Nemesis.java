@@ -22,6 +22,7 @@ final class Nemesis {
     private final Roster roster;
     private final RandomGenerator random;
     private final LinkFaults links;
+    private final ThreadFaults threads;
     private final List<Fault> faults;
     private final int mostPauseMillis;
     private boolean stopped;
@@ -41,7 +42,13 @@ final class Nemesis {
         CRASH_MANY,
         STOP,
         SLOW_DISK,
-        CLOCK
+        CLOCK,
+        STALLED_SYNC,
+        LAGGING_APPLY,
+        LAGGING_THREADS,
+        LAGGING_SUCCESSOR,
+        OVERTAKING_SNAPSHOT,
+        INSTALLING_LEADER
     }
 
     Nemesis(World world, Roster roster) {
@@ -49,15 +56,31 @@ final class Nemesis {
         this.roster = roster;
         this.random = world.simulation.random("nemesis");
         this.links = new LinkFaults(world, random);
+        this.threads = new ThreadFaults(world, random);
         this.faults = choose();
-        this.mostPauseMillis = 200 << random.nextInt(4);
-        world.trace.add("plan", () -> faults + ", at most " + mostPauseMillis + " ms apart");
+        this.mostPauseMillis = switch (world.scenario) {
+            case LONG_LEASES, OVERTAKING_SNAPSHOTS, INSTALLING_LEADER, SLOW_LINKS -> 2500;
+            case SOLE_VOTER, LARGE_REQUESTS -> 1000;
+            case MIXED, FAULTY_MEMBER -> 200 << random.nextInt(4);
+        };
+        world.trace.add("plan", () -> world.scenario + ": " + faults + ", at most " + mostPauseMillis + " ms apart");
     }
 
     private List<Fault> choose() {
+        return switch (world.scenario) {
+            case MIXED, FAULTY_MEMBER, SLOW_LINKS -> chooseAtRandom();
+            case LARGE_REQUESTS -> List.of(Fault.KILL, Fault.CRASH, Fault.LAGGING_THREADS, Fault.OVERTAKING_SNAPSHOT);
+            case LONG_LEASES -> List.of(Fault.LAGGING_SUCCESSOR, Fault.LAGGING_SUCCESSOR, Fault.CRASH);
+            case OVERTAKING_SNAPSHOTS -> List.of(Fault.OVERTAKING_SNAPSHOT);
+            case INSTALLING_LEADER -> List.of(Fault.INSTALLING_LEADER);
+            case SOLE_VOTER -> List.of(Fault.LAGGING_APPLY);
+        };
+    }
+
+    private List<Fault> chooseAtRandom() {
         Set<Fault> chosen = EnumSet.noneOf(Fault.class);
         for (Fault fault : Fault.values()) {
-            if (random.nextInt(5) < 2) {
+            if (random.nextInt(3) == 0) {
                 chosen.add(fault);
             }
         }
@@ -87,9 +110,11 @@ final class Nemesis {
         stopped = true;
         world.fault("mends everything");
         links.mendAll();
+        threads.mendAll();
         for (ClusterMember member : world.members) {
             usualDisk(member);
             member.site().host().disk().heal();
+            member.site().host().disk().stallSyncsUntil(0);
             if (member.isPaused()) {
                 member.resume();
             }
@@ -121,7 +146,23 @@ final class Nemesis {
                 world.later(random, 1500, () -> usualDisk(member));
             }
             case CLOCK -> member.site().host().skewWallClock(random.nextInt(-2000, 2000));
+            case STALLED_SYNC -> stallSyncs(random.nextBoolean() ? member : world.leaderOr(member));
+            // A sole voter's stall must stay too short to move leadership; see MembershipClient.
+            case LAGGING_APPLY ->
+                threads.lagApply(
+                        random.nextBoolean() ? member : world.leaderOr(member),
+                        world.scenario == Scenario.SOLE_VOTER ? 1200 : 3000);
+            case LAGGING_THREADS -> threads.lagAny(member);
+            case LAGGING_SUCCESSOR -> threads.electLaggingFollower();
+            case OVERTAKING_SNAPSHOT -> threads.overtakeApply(member);
+            case INSTALLING_LEADER -> threads.electInstallingMember(member);
         }
+    }
+
+    private void stallSyncs(ClusterMember member) {
+        int millis = random.nextInt(3000);
+        world.fault("stalls the syncs of " + member.name() + " for " + millis + " ms");
+        member.site().host().disk().stallSyncsUntil(world.simulation.now() + millis * 1_000_000L);
     }
 
     private void pause(ClusterMember member) {

@@ -58,6 +58,11 @@ final class ObservedMachine implements StateMachine {
     }
 
     @Override
+    public long progress() {
+        return machine.progress();
+    }
+
+    @Override
     public String applyChange(long index, long term, MemberChange change, Membership after) {
         String refusal = machine.applyChange(index, term, change, after);
         observer.changed(index, term, change, refusal.isEmpty());

@@ -14,6 +14,7 @@ final class SimCall extends MemoryCall {
     private final Consumer<Reply> onEnd;
     private @Nullable CallListener listener;
     private byte[] last = new byte[0];
+    private @Nullable ByteBuffer largeMessage;
     private boolean slow;
     private boolean cancelled;
     private boolean ended;
@@ -76,7 +77,25 @@ final class SimCall extends MemoryCall {
     }
 
     @Override
-    protected void received(byte[] message) {
+    public boolean beginLargeMessage(int size) {
+        largeMessage = ByteBuffer.allocate(size);
+        return true;
+    }
+
+    @Override
+    protected void received(byte[] bytes) {
+        ByteBuffer pieces = largeMessage;
+        if (pieces == null) {
+            deliver(bytes);
+        } else if (!pieces.put(bytes).hasRemaining()) {
+            largeMessage = null;
+            byte[] whole = new byte[pieces.capacity()];
+            pieces.get(0, whole);
+            deliver(whole);
+        }
+    }
+
+    private void deliver(byte[] message) {
         if (!ended) {
             last = message;
             onMessage.accept(message);

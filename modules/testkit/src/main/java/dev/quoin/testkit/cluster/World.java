@@ -1,5 +1,6 @@
 package dev.quoin.testkit.cluster;
 
+import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.sim.SimNetwork;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The world that clients and faults act on: one cluster, its links, time, and the checks. */
 final class World {
+    final Scenario scenario;
     final Simulation simulation;
     final SimNetwork network;
     final Trace trace;
@@ -17,22 +19,33 @@ final class World {
     final MemberFactory factory;
     final List<ClusterMember> members = new ArrayList<>();
 
+    /** Clients begin no operation before this virtual time. */
+    long clientsIdleUntil;
+
     World(long seed, MemberFactory factory, int traceLines) {
+        this.scenario = Scenario.of(seed);
         this.simulation = new Simulation(seed);
         this.network = new SimNetwork(simulation);
         this.factory = factory;
         this.trace = new Trace(simulation, traceLines);
         this.checks = new Checks(simulation, trace, factory.replicatedTables());
         network.requireDialling();
+        network.orderByDeparture();
     }
 
     ClusterMember add(MemberSite site) {
         ClusterMember[] self = new ClusterMember[1];
-        ClusterMember member = new ClusterMember(
-                site, here -> factory.open(here, machine -> new ObservedMachine(machine, checks.new Member(self[0]))));
+        ClusterMember member =
+                new ClusterMember(site, here -> factory.open(here, machine -> observe(self[0], machine)));
         self[0] = member;
+        site.medium().betweenSteps(new InterleavedReader(this, member));
         members.add(member);
         return member;
+    }
+
+    private StateMachine observe(ClusterMember member, StateMachine machine) {
+        member.setMachine(machine);
+        return new ObservedMachine(machine, checks.new Member(member));
     }
 
     /** A member that serves, chosen at random; null where there is none. */
@@ -70,6 +83,16 @@ final class World {
     /** Does something within a time. */
     void later(RandomGenerator random, int mostMillis, Runnable action) {
         simulation.after(Duration.ofNanos(random.nextLong(1_000_000, 1_000_000L * mostMillis + 1_000_001)), action);
+    }
+
+    /** Cuts all links of a member. */
+    void isolate(ClusterMember member) {
+        fault("isolates " + member.name());
+        List<Long> others = members.stream()
+                .map(ClusterMember::id)
+                .filter(id -> id != member.id())
+                .toList();
+        network.isolate(member.id(), others);
     }
 
     /** Notes that something fails, or is mended. */

@@ -43,6 +43,25 @@ public final class LeaseHistory {
         }
     }
 
+    /** Returns the time until which a lease is promised so far, or 0. */
+    public long promisedUntil(long lease) {
+        return promised.getOrDefault(lease, 0L);
+    }
+
+    /**
+     * Checks the remaining time that a member reported for a lease.
+     *
+     * @param until the value of {@link #promisedUntil} when the request began
+     * @param now the time of the response
+     * @param seconds the reported time, rounded down; negative if the lease was not found
+     */
+    public void remaining(long lease, long until, long now, long seconds) {
+        violations.require(
+                now + (seconds + 1) * SECOND >= until || revoked.contains(lease),
+                () -> "lease " + Long.toHexString(lease) + " has " + seconds + " s left at " + now / NANOS
+                        + " s, promised until " + until / NANOS + " s");
+    }
+
     /** The end of a lease was applied by the first member. */
     public void ended(long lease, long now) {
         if (ended.putIfAbsent(lease, now) == null) {

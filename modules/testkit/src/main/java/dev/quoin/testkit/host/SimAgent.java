@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class SimAgent implements Agent {
     private final Simulation simulation;
     private final SimHost host;
+    private final String role;
     private final String name;
     private final int capacity;
     private final Runnable afterBatch;
@@ -27,14 +28,16 @@ final class SimAgent implements Agent {
     private boolean awake;
 
     private boolean resting;
+    private boolean suspended;
     private boolean listed;
     private boolean closing;
     private boolean ended;
 
-    SimAgent(Simulation simulation, SimHost host, String name, int capacity, Runnable afterBatch) {
+    SimAgent(Simulation simulation, SimHost host, String role, int capacity, Runnable afterBatch) {
         this.simulation = simulation;
         this.host = host;
-        this.name = host.name() + "/" + name;
+        this.role = role;
+        this.name = host.name() + "/" + role;
         this.capacity = capacity;
         this.afterBatch = afterBatch;
     }
@@ -55,7 +58,7 @@ final class SimAgent implements Agent {
             return false;
         }
         SimAgent sender = simulation.running();
-        if (sender != null && sender != this && simulation.hasDebt()) {
+        if (sender != null && sender != this && simulation.isTaskAhead()) {
             underWay.add(task);
             simulation.event(simulation.now(), false, () -> arrive(task, urgent));
         } else {
@@ -156,6 +159,24 @@ final class SimAgent implements Agent {
         update();
     }
 
+    String role() {
+        return role;
+    }
+
+    boolean isSuspended() {
+        return suspended;
+    }
+
+    void setSuspended(boolean on) {
+        suspended = on;
+        update();
+    }
+
+    /** Returns true if the simulation may give this agent a turn now. */
+    boolean isRunnable() {
+        return listed;
+    }
+
     boolean hasEnded() {
         return ended;
     }
@@ -171,7 +192,7 @@ final class SimAgent implements Agent {
 
     /** Enters or leaves the list of those that may run. */
     void update() {
-        boolean wanted = !ended && !resting && !host.isPaused() && (awake || closing) && hasWork();
+        boolean wanted = !ended && !resting && !suspended && !host.isPaused() && (awake || closing) && hasWork();
         if (wanted != listed) {
             listed = wanted;
             simulation.setReady(this, wanted);

@@ -27,6 +27,7 @@ public final class SimDisk implements Disk {
     private LongSupplier clock = () -> 0;
     private LongSupplier reached = () -> 0;
     private long maxSyncNanos;
+    private long stalledUntil;
     private Sealing sealing = Sealing.NONE;
     private int generation;
 
@@ -89,6 +90,14 @@ public final class SimDisk implements Disk {
      */
     public void setMaxSyncNanos(long nanos) {
         maxSyncNanos = nanos;
+    }
+
+    /**
+     * Makes syncs that begin from now on return no earlier than the given virtual time. Zero ends the stall, but does
+     * not shorten a sync that has begun.
+     */
+    public void stallSyncsUntil(long nanoTime) {
+        stalledUntil = nanoTime;
     }
 
     /** Says from now on how files have to be sealed, as a start with other keys does. */
@@ -238,6 +247,9 @@ public final class SimDisk implements Disk {
     }
 
     void spend() {
+        if (stalledUntil > now()) {
+            takesTime.accept(stalledUntil - now());
+        }
         if (maxSyncNanos > 0) {
             takesTime.accept(random.nextLong(maxSyncNanos));
         }

@@ -7,6 +7,7 @@ import dev.quoin.api.host.Knobs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -185,6 +186,44 @@ public final class SimHost implements Host {
     /** Goes on after {@link #pause}. */
     public void resume() {
         setPaused(false);
+    }
+
+    /**
+     * Suspends some agents of the current process between two tasks, while the others keep running.
+     *
+     * @param roles selects the agents by role; agents that are already suspended are skipped
+     * @return resumes the agents that this call suspended
+     */
+    public Runnable suspend(Predicate<String> roles) {
+        List<SimAgent> selected = agents.stream()
+                .filter(agent -> !agent.isSuspended() && roles.test(agent.role()))
+                .toList();
+        selected.forEach(agent -> agent.setSuspended(true));
+        return () -> selected.forEach(agent -> agent.setSuspended(false));
+    }
+
+    /** Resumes all {@linkplain #suspend suspended} agents. */
+    public void resumeAgents() {
+        agents.forEach(agent -> agent.setSuspended(false));
+    }
+
+    /**
+     * Preempts the running task, and runs other agents of this host until they are idle.
+     *
+     * @param roles selects the agents by role. It must exclude the running agent, and all agents that can wait for a
+     *     lock that the running task holds: the simulation has one thread, so a reentrant lock would let them in.
+     */
+    public void preempt(Predicate<String> roles) {
+        boolean ran = true;
+        while (ran) {
+            ran = false;
+            for (SimAgent agent : List.copyOf(agents)) {
+                if (agent.isRunnable() && roles.test(agent.role())) {
+                    simulation.turn(agent);
+                    ran = true;
+                }
+            }
+        }
     }
 
     boolean isPaused() {

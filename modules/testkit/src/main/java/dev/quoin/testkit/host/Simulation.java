@@ -195,7 +195,8 @@ public final class Simulation {
         return now;
     }
 
-    boolean hasDebt() {
+    /** Returns true if the running task has waited for a disk, so that its {@link #now} is ahead of other agents'. */
+    public boolean isTaskAhead() {
         return debt > 0;
     }
 

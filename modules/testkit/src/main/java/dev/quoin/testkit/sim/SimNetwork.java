@@ -25,6 +25,8 @@ public final class SimNetwork {
     private final Set<Long> etcds = new HashSet<>();
     private long leastDelayNanos = 200_000;
     private long mostDelayNanos = 2_000_000;
+    private long latencyNanos;
+    private boolean ordersByDeparture;
     private double loss;
     private double duplication;
     private boolean reorders;
@@ -91,6 +93,19 @@ public final class SimNetwork {
     public void setDelay(Duration least, Duration most) {
         leastDelayNanos = least.toNanos();
         mostDelayNanos = Math.max(leastDelayNanos + 1, most.toNanos());
+    }
+
+    /** Adds a fixed time to every message, in each direction. The parts of a snapshot are pipelined and pay it once. */
+    public void setLatency(Duration latency) {
+        latencyNanos = latency.toNanos();
+    }
+
+    /**
+     * Orders the messages of a lane by the virtual time of their departure, as a real link does. By default they keep
+     * the order of the calls, so a message that waits for a slow sync holds back those of the sender's other threads.
+     */
+    public void orderByDeparture() {
+        ordersByDeparture = true;
     }
 
     /** Sets the share of messages that are lost, from 0 to 1. */
@@ -168,7 +183,15 @@ public final class SimNetwork {
         return duplication > 0 && random.nextDouble() < duplication;
     }
 
+    boolean ordersByDeparture() {
+        return ordersByDeparture;
+    }
+
     long nextDelay() {
+        return latencyNanos + nextPipelinedDelay();
+    }
+
+    long nextPipelinedDelay() {
         return random.nextLong(leastDelayNanos, mostDelayNanos);
     }
 

@@ -90,6 +90,10 @@ final class SimPeerTransport implements PeerTransport {
     }
 
     private void deliverLater(long to, Lane lane, PeerLanguage language, byte[] bytes) {
+        if (network.ordersByDeparture() && network.simulation().isTaskAhead()) {
+            network.simulation().after(Duration.ZERO, () -> deliverLater(to, lane, language, bytes));
+            return;
+        }
         long now = network.simulation().now();
         long arrival = now + network.nextDelay();
         if (!network.reorders()) {

@@ -76,7 +76,8 @@ final class SimSnapshotStream {
     }
 
     private void later(Step step) {
-        network.simulation().after(Duration.ofNanos(network.nextDelay()), () -> {
+        long delay = receiver == null ? network.nextDelay() : network.nextPipelinedDelay();
+        network.simulation().after(Duration.ofNanos(delay), () -> {
             try {
                 step.run();
             } catch (IOException e) {

@@ -33,6 +33,15 @@ class LeaseAndStateTest {
     }
 
     @Test
+    void findsRemainingTimeShorterThanPromised() {
+        leases.promised(1, 0, 10);
+        leases.remaining(1, leases.promisedUntil(1), 5 * SECOND / 2, 7);
+        assertThat(fed.found).isEmpty();
+        leases.remaining(1, leases.promisedUntil(1), 5 * SECOND / 2, 6);
+        assertThat(fed.found).singleElement().asString().contains("lease 1 has 6 s left");
+    }
+
+    @Test
     void renewalThatIsAnsweredLateCountsToo() {
         leases.promised(1, 0, 2);
         leases.ended(1, 2 * SECOND);

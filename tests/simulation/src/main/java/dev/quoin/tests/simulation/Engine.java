@@ -20,10 +20,10 @@ enum Engine {
         }
 
         @Override
-        Map<String, String> config() {
+        Map<String, String> config(int timeoutFactor) {
             return Map.of(
-                    "heartbeat-interval", "50",
-                    "election-timeout", "300",
+                    "heartbeat-interval", String.valueOf(50 * timeoutFactor),
+                    "election-timeout", String.valueOf(300 * timeoutFactor),
                     "snapshot-count", "20",
                     "snapshot-catchup-entries", "10",
                     "segment-bytes", "64KiB");
@@ -45,8 +45,14 @@ enum Engine {
         }
 
         @Override
-        Map<String, String> config() {
-            return Map.of("heartbeat-interval", "50", "election-timeout", "300", "snapshot-catchup-entries", "10");
+        Map<String, String> config(int timeoutFactor) {
+            return Map.of(
+                    "heartbeat-interval",
+                    String.valueOf(50 * timeoutFactor),
+                    "election-timeout",
+                    String.valueOf(300 * timeoutFactor),
+                    "snapshot-catchup-entries",
+                    "10");
         }
     };
 
@@ -65,7 +71,7 @@ enum Engine {
     /** Returns the engine for the members of one cluster. */
     abstract ConsensusProvider within(Simulation simulation);
 
-    abstract Map<String, String> config();
+    abstract Map<String, String> config(int timeoutFactor);
 
     /** What a command line that chooses it has beside the rest. */
     String flag() {

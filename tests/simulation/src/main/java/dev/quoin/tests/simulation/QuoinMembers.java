@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 
 /**
  * Members as the distribution puts them together, with short times and small limits, so that much happens in little
@@ -76,6 +77,11 @@ public final class QuoinMembers implements MemberFactory {
     }
 
     @Override
+    public boolean isLockFreeReader(String role) {
+        return role.startsWith("reader-") || role.startsWith("watch");
+    }
+
+    @Override
     public RunningMember open(MemberSite site, UnaryOperator<StateMachine> tap) {
         Bootstrap bootstrap = new Bootstrap(
                 site.founders().isEmpty()
@@ -87,7 +93,7 @@ public final class QuoinMembers implements MemberFactory {
         AtomicReference<ConsensusNode> member = new AtomicReference<>();
         Node node = new Node(config(site), new NodeEnvironment(site.host(), stores, peers, known(site)), machine -> {
             ConsensusNode opened = consensus.open(
-                    consensus.configSpec().read(engine.config()),
+                    consensus.configSpec().read(engine.config(site.scenario().timeoutFactor())),
                     new ConsensusContext(
                             site.host(), MemberSite.LOG, site.identity(), bootstrap, tap.apply(machine), peers));
             member.set(opened);
@@ -102,6 +108,15 @@ public final class QuoinMembers implements MemberFactory {
                 .toList();
     }
 
+    /** With a small heap, watchers fall behind at once and read even small revisions as large ones. */
+    private static WatchOptions watchOptions(MemberSite site) {
+        RandomGenerator random = site.host().random("watch heap");
+        Duration progressInterval = Duration.ofMillis(700);
+        return random.nextBoolean()
+                ? new WatchOptions(progressInterval)
+                : new WatchOptions(progressInterval, 1L << random.nextInt(10, 18));
+    }
+
     private static NodeConfig config(MemberSite site) {
         return new NodeConfig(
                 new MemberInfo(
@@ -111,11 +126,15 @@ public final class QuoinMembers implements MemberFactory {
                         "3.7.1",
                         site.identity().memberId()),
                 new FeatureOptions(
-                        new RequestOptions(Duration.ofSeconds(2), 1_572_864, 128, 1),
+                        new RequestOptions(
+                                Duration.ofSeconds(2L * site.scenario().timeoutFactor()), 1_572_864, 128, 1),
                         new LeaseOptions(Duration.ofSeconds(1), true, true),
-                        new WatchOptions(Duration.ofMillis(700)),
+                        watchOptions(site),
                         new StoreOptions(2L << 30, 25, 64L << 10, Duration.ofSeconds(1), Duration.ZERO),
-                        new ClusterOptions(1, true, Duration.ofMillis(300)),
+                        new ClusterOptions(
+                                1,
+                                true,
+                                Duration.ofMillis(300L * site.scenario().timeoutFactor())),
                         new CorruptionOptions(Duration.ofSeconds(1), Duration.ofMillis(800)),
                         CompactionOptions.OFF));
     }

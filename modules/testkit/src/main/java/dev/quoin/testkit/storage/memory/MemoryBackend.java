@@ -19,6 +19,7 @@ final class MemoryBackend implements StorageBackend {
     private volatile MemoryState committed;
     private volatile boolean closed;
     private @Nullable MemoryWriteTxn open;
+    private boolean betweenSteps;
     private long commits;
     private long syncs;
 
@@ -51,6 +52,9 @@ final class MemoryBackend implements StorageBackend {
         if (open != null) {
             throw new IllegalStateException("a write transaction is open already");
         }
+        if (betweenSteps) {
+            medium.runBetweenSteps();
+        }
         open = new MemoryWriteTxn(this, committed.roots().clone());
         return open;
     }
@@ -63,8 +67,12 @@ final class MemoryBackend implements StorageBackend {
         }
         MemoryState next = committed.next(roots, appliedIndex);
         store.committed(next);
+        betweenSteps = appliedIndex == committed.index();
         committed = next;
         commits++;
+        if (betweenSteps) {
+            medium.runBetweenSteps();
+        }
     }
 
     synchronized void ended() {

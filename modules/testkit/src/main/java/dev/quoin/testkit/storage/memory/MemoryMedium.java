@@ -12,9 +12,22 @@ import java.util.random.RandomGenerator;
  */
 public final class MemoryMedium {
     private final Map<Path, MemoryStore> stores = new HashMap<>();
+    private volatile Runnable betweenSteps = () -> {};
 
     /** Makes an empty disk. */
     public MemoryMedium() {}
+
+    /**
+     * Sets a task that the writer's thread runs between the steps of work that takes several transactions: at the end
+     * of a commit that does not raise the applied index, and again before the next transaction begins.
+     */
+    public void betweenSteps(Runnable task) {
+        betweenSteps = task;
+    }
+
+    void runBetweenSteps() {
+        betweenSteps.run();
+    }
 
     /** The store in a directory, made when it is missing. */
     synchronized MemoryStore store(Path directory) {

@@ -1,0 +1,90 @@
+package dev.quoin.testkit.cluster;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.LeaseGrantRequest;
+import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.PutResponse;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.testkit.history.Operations;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Checks that the healthy voters serve while a fault lasts. Runs the simulation until they do. */
+final class Liveness {
+    private static final ByteString KEY = ByteString.copyFromUtf8("probe");
+    private static final long FIRST_LEASE = 1_000_000;
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+    private final World world;
+    private final String fault;
+    private final Duration limit;
+    private int attempts;
+
+    private record Success<T>(T request, Reply reply) {}
+
+    /** @param fault describes the lasting fault in the message of a violation */
+    Liveness(World world, String fault) {
+        this.world = world;
+        this.fault = fault;
+        this.limit = Duration.ofSeconds(15).multipliedBy(world.scenario.timeoutFactor());
+    }
+
+    /** Checks that each member serves a put and a linearizable read, and that a new lease expires. */
+    void check(List<ClusterMember> healthy) {
+        Operations operations = world.checks.operations;
+        for (ClusterMember member : healthy) {
+            long began = operations.begin();
+            Success<PutRequest> put = retry(
+                    member,
+                    EtcdMethods.KV_PUT,
+                    () -> PutRequest.newBuilder()
+                            .setKey(KEY)
+                            .setValue(ByteString.copyFromUtf8("probe-" + attempts))
+                            .build());
+            operations.put(began, put.request(), put.reply().as(PutResponse.parser()));
+            began = operations.begin();
+            Success<RangeRequest> get = retry(
+                    member,
+                    EtcdMethods.KV_RANGE,
+                    () -> RangeRequest.newBuilder().setKey(KEY).build());
+            operations.range(began, get.request(), get.reply().as(RangeResponse.parser()));
+        }
+        Success<LeaseGrantRequest> grant = retry(
+                healthy.getFirst(),
+                EtcdMethods.LEASE_GRANT,
+                () -> LeaseGrantRequest.newBuilder()
+                        .setID(FIRST_LEASE + attempts)
+                        .setTTL(1)
+                        .build());
+        world.simulation.runUntil(
+                "a lease expires while " + fault,
+                () -> world.checks.leases.endOf(grant.request().getID()) != null,
+                limit);
+    }
+
+    private <T extends Message> Success<T> retry(ClusterMember member, EtcdMethods method, Supplier<T> requests) {
+        String what = member.name() + " serves " + method + " while " + fault;
+        long deadline = world.simulation.now() + limit.toNanos();
+        while (true) {
+            attempts++;
+            T request = requests.get();
+            Reply[] replies = new Reply[1];
+            member.call(method, request, reply -> replies[0] = reply);
+            world.simulation.runUntil(what, () -> replies[0] != null, limit);
+            Reply reply = replies[0];
+            world.trace.add(
+                    "probe", () -> "from " + member.name() + ": " + method + " " + reply.code() + " " + reply.text());
+            if (reply.isOk()) {
+                return new Success<>(request, reply);
+            }
+            if (world.simulation.now() > deadline) {
+                throw new AssertionError("not within " + limit.toMillis() + " ms: " + what + ": " + reply.text());
+            }
+            world.simulation.runFor(RETRY_PAUSE);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.quoin.testkit.cluster;
+
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.LeaseGrantRequest;
+import dev.quoin.protocol.rpc.LeaseGrantResponse;
+import dev.quoin.protocol.rpc.LeaseRevokeRequest;
+import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
+import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
+import dev.quoin.testkit.history.LeaseHistory;
+import java.time.Duration;
+
+/**
+ * Holds one lease that outlives the checkpoint interval by a few seconds. It renews the lease once after the
+ * checkpoint, and from then on checks the remaining time. A second renewal would repair a wrong expiry time.
+ */
+final class LongLeaseClient extends LeaseClient {
+    /** The interval at which a leader checkpoints leases, as in etcd. */
+    static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
+
+    private final LeaseHistory history;
+    private final long id;
+    private long grantedUntil;
+    private boolean releasing;
+
+    LongLeaseClient(World world, int number) {
+        super(world, number);
+        this.history = world.checks.leases;
+        this.id = 1000L * (number + 1);
+    }
+
+    /** Revokes the lease, unless it has expired. */
+    void release() {
+        releasing = true;
+        history.revoking(id);
+    }
+
+    @Override
+    void next() {
+        ClusterMember member = member();
+        boolean exists = world.checks.ledger.store().leases().contains(id);
+        if (history.endOf(id) != null || (releasing && !exists)) {
+            stop();
+        } else if (member == null) {
+            rest();
+        } else if (releasing) {
+            LeaseRevokeRequest request =
+                    LeaseRevokeRequest.newBuilder().setID(id).build();
+            ask(member, EtcdMethods.LEASE_REVOKE, request, reply -> {});
+        } else if (world.clientsIdleUntil == 0) {
+            grantOnce(member, exists);
+        } else if (history.promisedUntil(id) > grantedUntil) {
+            checkTimeToLive(member);
+        } else if (random.nextInt(8) == 0) {
+            renew(member, id);
+        } else {
+            rest();
+        }
+    }
+
+    private void grantOnce(ClusterMember member, boolean exists) {
+        if (exists) {
+            rest();
+            return;
+        }
+        LeaseGrantRequest request = LeaseGrantRequest.newBuilder()
+                .setID(id)
+                .setTTL(CHECKPOINT_INTERVAL.toSeconds() + random.nextInt(4, 9))
+                .build();
+        long askedAt = world.simulation.now();
+        ask(member, EtcdMethods.LEASE_GRANT, request, reply -> {
+            if (reply.isOk()) {
+                history.promised(
+                        id, askedAt, reply.as(LeaseGrantResponse.parser()).getTTL());
+                grantedUntil = history.promisedUntil(id);
+            }
+        });
+    }
+
+    private void checkTimeToLive(ClusterMember member) {
+        long until = history.promisedUntil(id);
+        LeaseTimeToLiveRequest request =
+                LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+        ask(member, EtcdMethods.LEASE_TIME_TO_LIVE, request, reply -> {
+            if (reply.isOk()) {
+                long seconds = reply.as(LeaseTimeToLiveResponse.parser()).getTTL();
+                history.remaining(id, until, world.simulation.now(), seconds);
+            }
+        });
+    }
+}

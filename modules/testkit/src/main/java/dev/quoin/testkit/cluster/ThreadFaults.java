@@ -1,0 +1,114 @@
+package dev.quoin.testkit.cluster;
+
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.MoveLeaderRequest;
+import java.time.Duration;
+import java.util.random.RandomGenerator;
+
+/** Makes single threads of a member lag while its other threads keep running. */
+final class ThreadFaults {
+    private final World world;
+    private final RandomGenerator random;
+    private boolean stopped;
+
+    ThreadFaults(World world, RandomGenerator random) {
+        this.world = world;
+        this.random = random;
+    }
+
+    /** Resumes all threads, and cancels the remaining steps of faults in progress. */
+    void mendAll() {
+        stopped = true;
+        world.members.forEach(member -> member.site().host().resumeAgents());
+    }
+
+    void lagApply(ClusterMember member, int maxMillis) {
+        world.later(random, maxMillis, suspendApply(member));
+    }
+
+    /** Suspends a random third of the threads, for example the compactor, the lease timer or the watch hub. */
+    void lagAny(ClusterMember member) {
+        Runnable resume = member.site().host().suspend(role -> {
+            boolean selected = random.nextInt(3) == 0;
+            if (selected) {
+                world.fault("suspends " + role + " of " + member.name());
+            }
+            return selected;
+        });
+        world.later(random, 2000, () -> {
+            world.fault("resumes threads of " + member.name());
+            resume.run();
+        });
+    }
+
+    /** Isolates the leader while no follower applies, so that its successor starts with a store that lacks entries. */
+    void electLaggingFollower() {
+        ClusterMember leader = world.leader();
+        if (leader == null) {
+            return;
+        }
+        for (ClusterMember member : world.members) {
+            if (member != leader) {
+                after(800, 1400, suspendApply(member));
+            }
+        }
+        after(100, 500, () -> {
+            world.isolate(leader);
+            after(600, 900, this::mendLinks);
+        });
+    }
+
+    /** Delivers a snapshot to a member whose apply thread still has earlier entries to apply. */
+    void overtakeApply(ClusterMember member) {
+        Runnable resume = suspendApply(member);
+        after(200, 700, () -> {
+            world.isolate(member);
+            after(400, 1000, () -> {
+                mendLinks();
+                after(200, 400, resume);
+            });
+        });
+    }
+
+    /** Transfers leadership to a member that has received a snapshot and has not installed it yet. */
+    void electInstallingMember(ClusterMember member) {
+        world.isolate(member);
+        after(700, 1200, () -> {
+            mendLinks();
+            after(500, 900, suspendApply(member));
+            after(120, 280, () -> moveLeader(member));
+        });
+    }
+
+    private void moveLeader(ClusterMember target) {
+        ClusterMember leader = world.leader();
+        if (leader != null) {
+            world.fault("moves leadership to " + target.name());
+            MoveLeaderRequest request =
+                    MoveLeaderRequest.newBuilder().setTargetID(target.id()).build();
+            leader.call(EtcdMethods.MAINTENANCE_MOVE_LEADER, request, reply -> {});
+        }
+    }
+
+    private Runnable suspendApply(ClusterMember member) {
+        world.fault("suspends the apply thread of " + member.name());
+        Runnable resume = member.site().host().suspend(world.factory::isApplyThread);
+        return () -> {
+            world.fault("resumes the apply thread of " + member.name());
+            resume.run();
+        };
+    }
+
+    private void mendLinks() {
+        world.fault("mends the links");
+        world.network.mend();
+    }
+
+    private void after(int minMillis, int maxMillis, Runnable step) {
+        world.simulation.after(Duration.ofMillis(random.nextInt(minMillis, maxMillis)), () -> {
+            if (!stopped) {
+                step.run();
+            }
+        });
+    }
+}
