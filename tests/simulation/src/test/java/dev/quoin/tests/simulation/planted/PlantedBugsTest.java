@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.testkit.cluster.ClusterRun;
 import dev.quoin.testkit.cluster.MemberFactory;
+import dev.quoin.testkit.cluster.Scenario;
 import dev.quoin.testkit.cluster.SeedResult;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Each of these bugs must be found within 500 seeds; a clean copy of the same classes must have none of them. */
+/**
+ * Plants bugs into copies of the real classes. The simulator must find each one within 500 seeds of the scenario that
+ * is meant for it, and nothing in a clean copy.
+ */
 class PlantedBugsTest {
     private static final int MOST_SEEDS = 500;
     private static final int CLEAN_SEEDS = 10;
@@ -68,6 +73,89 @@ class PlantedBugsTest {
     }
 
     @Test
+    void stalledLeaderKeepsLeading() {
+        find(
+                PlantedBug.of("a stalled leader does not transfer leadership")
+                        .inConsensus("runtime/RaftDriver", "if (stalls.shouldTransfer(node)) {", "if (false) {"),
+                Scenario.FAULTY_MEMBER,
+                "is faulty");
+    }
+
+    @Test
+    void readRoundIgnoresEarlierAttempts() {
+        find(
+                PlantedBug.of("a read round accepts only the response to its last attempt")
+                        .inConsensus(
+                                "runtime/ReadBarriers",
+                                "isOfCurrentRound(answer.requestId())",
+                                "answer.requestId() == nextId - 1"),
+                Scenario.SLOW_LINKS,
+                "KV_RANGE while the links are slow");
+    }
+
+    @Test
+    void leasesTakenOverWithoutBarrier() {
+        find(
+                withoutLeaseBarrier("a new leader takes leases over from a lagging store"),
+                Scenario.LONG_LEASES,
+                "promised until");
+    }
+
+    /** Three safeguards prevent this bug, and each is sufficient, so all are removed. */
+    @Test
+    void leasesNotTakenOverAfterSnapshot() {
+        find(
+                withoutLeaseBarrier("a leader does not time the leases of a snapshot that it installs")
+                        .inCore("node/AppliedEvents", "storage.lessor.storeReplaced();", "")
+                        .inConsensus("runtime/StallMonitor", "if (work.isInstalling()) {", "if (false) {"),
+                Scenario.INSTALLING_LEADER,
+                "all leases have ended");
+    }
+
+    private static PlantedBug withoutLeaseBarrier(String what) {
+        return PlantedBug.of(what).inCore("lease/Lessor", "barrier = readBarrier;", "");
+    }
+
+    @Test
+    void membershipChangeAppliedOverLaterSnapshot() {
+        find(
+                PlantedBug.of("a membership change alters the configuration of a later snapshot")
+                        .inConsensus("runtime/RaftDriver", " && decision.index() > restoredIndex", ""),
+                Scenario.OVERTAKING_SNAPSHOTS,
+                "another configuration");
+    }
+
+    @Test
+    void soleVoterReadsWithoutBarrierDuringPromotion() {
+        find(
+                PlantedBug.of("a sole voter reads without a barrier while it promotes a learner")
+                        .inConsensus("runtime/PublishedStatus", " && !node.hasPendingConfChange()", ""),
+                Scenario.SOLE_VOTER,
+                "an answer of revision");
+    }
+
+    @Test
+    void partlyAppliedRevisionNotRolledBack() {
+        find(
+                PlantedBug.of("a start after a crash keeps the parts of an unfinished revision")
+                        .inCore("store/UnfinishedRevision", "more = rows.first();", "more = false;"),
+                Scenario.LARGE_REQUESTS,
+                "");
+    }
+
+    @Test
+    void readersSeePartOfRevision() {
+        find(
+                PlantedBug.of("readers see the committed parts of an unfinished revision")
+                        .inCore(
+                                "store/StoreView",
+                                "this.hasUnfinished = hasUnfinished;",
+                                "this.hasUnfinished = false;"),
+                Scenario.LARGE_REQUESTS,
+                "a range is wrong");
+    }
+
+    @Test
     void nothingIsFoundInCleanCopy() {
         MemberFactory members = Infested.members(java.util.Map.of());
         for (long seed = 1; seed <= CLEAN_SEEDS; seed++) {
@@ -75,15 +163,25 @@ class PlantedBugsTest {
         }
     }
 
-    /** @param named what the violation has to speak of */
     private void find(PlantedBug bug, String named) {
+        find(bug, Scenario.MIXED, named);
+    }
+
+    /** @param named text that the first line of the violation must contain */
+    private void find(PlantedBug bug, Scenario scenario, String named) {
         MemberFactory members = Infested.members(compiler.compile(bug));
-        for (long seed = 1; seed <= MOST_SEEDS; seed++) {
+        long[] seeds = LongStream.iterate(1, seed -> seed + 1)
+                .filter(seed -> Scenario.of(seed) == scenario)
+                .limit(MOST_SEEDS)
+                .toArray();
+        for (int i = 0; i < seeds.length; i++) {
+            long seed = seeds[i];
             SeedResult result = ClusterRun.run(seed, members, 0);
             String violation = result.violation();
             if (violation != null) {
                 String first = violation.lines().findFirst().orElse("");
-                System.out.println("planted bug: " + bug + ": found after " + seed + " seeds: " + first);
+                System.out.println(
+                        "planted bug: " + bug + ": found after " + (i + 1) + " seeds, in seed " + seed + ": " + first);
                 assertThat(first).contains(named);
                 return;
             }
