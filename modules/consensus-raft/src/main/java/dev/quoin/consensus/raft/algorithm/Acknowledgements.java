@@ -6,7 +6,7 @@ import dev.quoin.consensus.raft.algorithm.message.HeartbeatResponse;
 import dev.quoin.consensus.raft.algorithm.tracker.Progress;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressState;
 
-/** What a leader learns about its followers. */
+/** Handles follower responses and transport reports on the leader, and updates each follower's progress. */
 final class Acknowledgements {
     private final RaftState raft;
     private final Replication replication;
@@ -33,15 +33,18 @@ final class Acknowledgements {
         }
     }
 
-    /** The logs differ at the point before the entries: go back, past all entries that cannot match. */
+    /**
+     * Handles a log mismatch at the append's previous index: moves the next index back past all entries that cannot
+     * match.
+     */
     private void onRejected(AppendResponse answer, Progress follower) {
         raft.trace.debug(
                 "%x received MsgAppResp(rejected, hint: (index %d, term %d)) from %x for index %d",
                 raft.id, answer.hintIndex(), answer.hintTerm(), answer.from(), answer.index());
         long hint = answer.hintIndex();
         if (answer.hintTerm() > 0) {
-            // All that the follower has up to the hint is of at most that term, so entries of a higher term cannot
-            // match.
+            // The follower's entries up to the hint have at most the hint's term, so leader entries of a higher term
+            // cannot match.
             hint = conflicts.lastPossibleMatch(hint, answer.hintTerm());
         }
         if (follower.maybeDecreaseTo(answer.index(), hint)) {
@@ -55,7 +58,8 @@ final class Acknowledgements {
 
     private void onAccepted(AppendResponse answer, Progress follower) {
         boolean news = follower.maybeUpdate(answer.index());
-        // Even without news, an answer brings a follower back that is probed: it is there, and its log matches.
+        // A response that does not advance the match index still ends probing: it shows that the follower is reachable
+        // and its log matches.
         if (!news && !(follower.state() == ProgressState.PROBE && follower.match() == answer.index())) {
             return;
         }
@@ -77,7 +81,8 @@ final class Acknowledgements {
             case PROBE -> follower.becomeReplicate();
             case REPLICATE -> follower.inflights().freeUpTo(answer.index());
             case SNAPSHOT -> {
-                // Whatever snapshot it installed: what counts is that the log reaches back far enough now.
+                // The follower may have installed a different snapshot. Replication can resume if the leader's log
+                // contains the next entry that it needs.
                 if (follower.match() + 1 >= raft.log.firstIndex()) {
                     raft.trace.debug(
                             "%x recovered from needing snapshot, resumed sending replication messages to %x [%s]",
@@ -98,7 +103,7 @@ final class Acknowledgements {
         reads.onHeartbeatResponse(answer);
     }
 
-    /** The transport could not reach a follower, so that an append is likely lost. */
+    /** Handles a report that a follower is unreachable. An append was probably lost, so pipelining stops. */
     void onUnreachable(long from, Progress follower) {
         if (follower.state() == ProgressState.REPLICATE) {
             follower.becomeProbe();
@@ -107,8 +112,8 @@ final class Acknowledgements {
     }
 
     /**
-     * The transport tells how a snapshot went. Then the follower speaks first: after a success by its answer, else by
-     * the next heartbeat's.
+     * Handles the result of a snapshot transfer. Replication stays paused until the follower responds: to the snapshot
+     * after a success, or to the next heartbeat after a failure.
      */
     void onSnapshotReport(long from, Progress follower, boolean delivered) {
         if (follower.state() != ProgressState.SNAPSHOT) {

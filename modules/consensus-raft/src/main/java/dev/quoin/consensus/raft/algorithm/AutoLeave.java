@@ -4,7 +4,7 @@ import dev.quoin.consensus.raft.algorithm.confchange.ConfChange;
 import dev.quoin.consensus.raft.algorithm.confchange.ConfChangeCodec;
 import java.util.List;
 
-/** How a leader ends a joint configuration that asks to be ended by it. */
+/** Makes the leader leave a joint configuration that has the auto-leave flag. */
 final class AutoLeave {
     private final RaftState raft;
     private final Proposals proposals;
@@ -15,9 +15,9 @@ final class AutoLeave {
     }
 
     /**
-     * Proposes to leave, if the configuration in force is one to be left and no other change can be under way. A leader
-     * that hands over drops this like any proposal; so it is tried again with each applied entry and each election
-     * timeout, by this leader or the next.
+     * Proposes to leave the joint configuration if it has the auto-leave flag and no other change can be pending. A
+     * leadership transfer drops this proposal like any other, so the current or next leader retries after each applied
+     * entry and each election timeout.
      */
     void ifDue() {
         long applied = raft.log.applying().applied();

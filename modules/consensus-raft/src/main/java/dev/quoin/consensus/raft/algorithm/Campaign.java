@@ -1,11 +1,11 @@
 package dev.quoin.consensus.raft.algorithm;
 
-/** Why and how a member campaigns. */
+/** The kind of campaign that a member starts. */
 enum Campaign {
-    /** It has not heard of a leader; asks first whether it would be elected. */
+    /** A pre-vote round after an election timeout, which checks whether the member could win. */
     PRE_ELECTION,
-    /** It has not heard of a leader, or was told that it would be elected. */
+    /** A regular election, after an election timeout or a successful pre-vote. */
     ELECTION,
-    /** The leader hands over to it, so nobody has to be asked first and no lease stands in the way. */
+    /** An election requested by the leader. It skips the pre-vote, and voters ignore the leader's lease. */
     TRANSFER
 }

@@ -1,6 +1,6 @@
 package dev.quoin.consensus.raft.algorithm;
 
-/** How a leader's commit index moves. */
+/** Advances the leader's commit index. */
 final class Commits {
     private final RaftState raft;
     private final Reads reads;
@@ -11,9 +11,10 @@ final class Commits {
     }
 
     /**
-     * Commits what a quorum holds, and lets go the reads that waited for a commit of this term. Only entries of the
-     * leader's own term are committed by counting: one of an earlier term may be in a majority of logs and still be
-     * overwritten. Returns whether the commit index has moved.
+     * Commits the entries that a quorum has stored, releases the reads that waited for a commit in this term, and
+     * returns true if the commit index advanced. Only entries of the leader's own term are committed by counting
+     * replicas: an entry of an earlier term can be stored on a majority and still be overwritten (Raft thesis, section
+     * 3.6.2).
      */
     boolean advance() {
         if (!raft.log.maybeCommit(raft.tracker.committed(), raft.term)) {

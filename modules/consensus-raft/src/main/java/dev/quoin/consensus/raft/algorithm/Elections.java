@@ -5,7 +5,7 @@ import dev.quoin.consensus.raft.algorithm.message.VoteResponse;
 import dev.quoin.consensus.raft.algorithm.quorum.Ballots.Ballot;
 import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
 
-/** How a member campaigns. */
+/** Runs the candidate's side of pre-votes and elections (Raft thesis, section 3.4). */
 final class Elections {
     private final RaftState raft;
     private final Roles roles;
@@ -17,12 +17,12 @@ final class Elections {
         this.replication = replication;
     }
 
-    /** The election timeout has passed, or somebody wants this member to campaign. */
+    /** Starts a campaign after an election timeout or an explicit request. */
     void timeout() {
         begin(raft.config.preVote() ? Campaign.PRE_ELECTION : Campaign.ELECTION);
     }
 
-    /** Begins a campaign, if this member may. */
+    /** Starts a campaign if this member is eligible. */
     void begin(Campaign kind) {
         if (raft.isLeader()) {
             raft.trace.debug("%x ignoring MsgHup because already leader", raft.id);
@@ -39,8 +39,8 @@ final class Elections {
     }
 
     /**
-     * Whether a membership change is committed that this member does not go by yet: its idea of a majority is out of
-     * date.
+     * Returns true if a membership change is committed but not applied, in which case this member would count votes
+     * against an outdated configuration.
      */
     private boolean hasUnappliedConfChange() {
         return raft.log.hasUnappliedConfChange();
@@ -53,12 +53,12 @@ final class Elections {
         } else {
             roles.becomeCandidate();
         }
-        // A pre-vote asks for the term that the campaign proper would begin.
+        // A pre-vote request carries the term that the real election would use.
         long term = pre ? raft.term + 1 : raft.term;
         IdSet voters = raft.tracker.config().allVoters();
         for (int i = 0; i < voters.size(); i++) {
             if (voters.get(i) == raft.id) {
-                // Its own vote counts when it is durable, like any other.
+                // The member's own vote counts only after it is durable, like any other vote.
                 raft.outbox.send(VoteResponse.granted(raft.id, raft.id, term, pre));
             } else {
                 request(kind, voters.get(i), term);
@@ -77,7 +77,10 @@ final class Elections {
         raft.outbox.send(request);
     }
 
-    /** A voter has answered. Answers to another kind of request than the present one are left over from before. */
+    /**
+     * Counts a vote. Ignores a pre-vote response during an election and vice versa, because it belongs to an earlier
+     * round.
+     */
     void onVoteResponse(VoteResponse answer) {
         if (answer.preVote() != (raft.role == Role.PRE_CANDIDATE)) {
             return;
@@ -94,9 +97,8 @@ final class Elections {
     }
 
     /**
-     * Commits what a voter that refuses knows to be committed. Without this, members can wait for each other for ever:
-     * one that needs votes of the old configuration, and others with longer logs that know that there is a new one in
-     * which they do not count.
+     * Adopts the commit index from a vote rejection. This prevents a deadlock in which the candidate needs votes from
+     * the old configuration, while those voters have longer logs and know of a new configuration that excludes them.
      */
     void learnCommit(VoteResponse answer) {
         boolean news = answer.reject()

@@ -11,7 +11,7 @@ import dev.quoin.consensus.raft.algorithm.message.InstallSnapshot;
 import dev.quoin.consensus.raft.algorithm.message.Snapshot;
 import java.util.List;
 
-/** What a follower does at its leader's word. */
+/** Handles appends, heartbeats and snapshots from the leader on a follower. */
 final class Following {
     private final RaftState raft;
     private final RaftLog log;
@@ -43,7 +43,10 @@ final class Following {
         }
     }
 
-    /** No leader sends entries with gaps, or of a term after its own; whoever does must not get them into this log. */
+    /**
+     * Returns true if the entries have consecutive indexes and non-decreasing terms no higher than the message's term.
+     * A correct leader sends nothing else, and other entries must not reach the log.
+     */
     private static boolean wellFormed(Append append) {
         List<Entry> entries = append.entries();
         long lastTerm = append.prevTerm();
@@ -57,7 +60,10 @@ final class Following {
         return lastTerm <= append.term();
     }
 
-    /** What is in the log already stays as it is, even beyond the entries: the message may be an old one. */
+    /**
+     * Appends the entries that the log lacks. The log is truncated only on a conflict, because a delayed message must
+     * not remove later entries.
+     */
     private void take(List<Entry> entries) {
         int known = conflicts.commonPrefix(entries);
         if (known == entries.size()) {
@@ -70,7 +76,10 @@ final class Following {
         log.append(known == 0 ? entries : entries.subList(known, entries.size()));
     }
 
-    /** Names the last point at which the logs can match, so that the leader does not have to go back entry by entry. */
+    /**
+     * Rejects an append with a hint of the last index at which the logs can match, so that the leader need not probe
+     * entry by entry.
+     */
     private void reject(Append append) {
         raft.trace.debug(
                 "%x [logterm: %d, index: %d] rejected MsgApp [logterm: %d, index: %d] from %x",
@@ -101,7 +110,10 @@ final class Following {
         accept(message.from(), restored ? log.lastIndex() : log.committed());
     }
 
-    /** Replaces log and configuration. Returns false for a snapshot that is of no use. */
+    /**
+     * Replaces the log and the configuration with a snapshot. Returns false if the snapshot is not needed or not
+     * usable.
+     */
     private boolean restore(Snapshot snapshot) {
         if (snapshot.index() <= log.committed()) {
             return false;

@@ -4,7 +4,7 @@ import dev.quoin.consensus.raft.algorithm.message.AppendResponse;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import java.util.List;
 
-/** How a leader's own log grows, and how much of it may be uncommitted. */
+/** Appends to the leader's own log and limits the size of its uncommitted entries. */
 final class LeaderLog {
     private final RaftState raft;
     private long uncommittedBytes;
@@ -22,8 +22,9 @@ final class LeaderLog {
     }
 
     /**
-     * Appends entries that have their place already. The leader counts them as its own only when they are durable, like
-     * any other member: it answers itself. Returns false if there is no room.
+     * Appends entries that already have a term and an index. Returns false if they would exceed the uncommitted size
+     * limit. The leader sends itself an append response, so it counts toward the quorum only after the entries are
+     * durable (Raft thesis, section 10.2.1).
      */
     boolean append(List<Entry> entries) {
         if (!takeRoom(Entry.payloadSize(entries))) {
@@ -38,15 +39,16 @@ final class LeaderLog {
     }
 
     /**
-     * Entries have been applied, so they are no longer uncommitted. Never below zero: some may be of an earlier term.
+     * Subtracts applied entries from the uncommitted size. Stops at 0, because entries of earlier terms were never
+     * counted.
      */
     void giveRoom(long bytes) {
         uncommittedBytes = Math.max(uncommittedBytes - bytes, 0);
     }
 
     /**
-     * A proposal without data always has room, and so has any if nothing is uncommitted, lest a large one never get
-     * through.
+     * Adds a proposal to the uncommitted size if it fits. An empty proposal always fits. So does any proposal while
+     * nothing is uncommitted; otherwise a large one could never be accepted.
      */
     private boolean takeRoom(long bytes) {
         if (uncommittedBytes > 0 && bytes > 0 && bytes > raft.config.maxUncommittedSize() - uncommittedBytes) {

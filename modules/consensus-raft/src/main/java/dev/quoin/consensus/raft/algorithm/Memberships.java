@@ -7,7 +7,7 @@ import dev.quoin.consensus.raft.algorithm.message.ConfState;
 import dev.quoin.consensus.raft.algorithm.tracker.Progress;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressTracker;
 
-/** How configurations take force: when they are applied, not before. */
+/** Switches configurations. A configuration takes effect when its entry is applied, not when it is appended. */
 final class Memberships {
     private final RaftState raft;
     private final Roles roles;
@@ -23,12 +23,12 @@ final class Memberships {
         this.transfers = transfers;
     }
 
-    /** A change has been applied. */
+    /** Switches to the configuration that results from an applied change. */
     ConfState apply(ConfChange change) {
         return switchTo(new Changer(raft.tracker, raft.log.lastIndex()).change(change));
     }
 
-    /** A stored configuration, that of a snapshot or of the last stop, takes the place of whatever there was. */
+    /** Replaces the configuration with one from a snapshot or from storage at startup. */
     void restore(ConfState config) {
         ProgressTracker built = new ProgressTracker(raft.config.maxInflightMessages(), raft.config.maxInflightBytes());
         Restore.into(built, config, raft.log.lastIndex());
@@ -58,7 +58,7 @@ final class Memberships {
         if (commits.advance()) {
             replication.broadcastAppend();
         } else {
-            // Who is new need not wait for a heartbeat.
+            // Probe new members now instead of at the next heartbeat.
             replication.broadcastMissing();
         }
         if (raft.leadTransferee != RaftState.NONE && !config.allVoters().contains(raft.leadTransferee)) {

@@ -20,9 +20,9 @@ import dev.quoin.consensus.raft.algorithm.read.ReadState;
 import dev.quoin.consensus.raft.algorithm.tracker.Progress;
 
 /**
- * Hands each message to the part that knows about it: the term first, then what means the same in every role, then by
- * role. It asks for types one by one: for a switch over them, Java writes a class at its first use, which is during the
- * first election.
+ * Dispatches messages: checks the term, then handles role-independent messages, then dispatches by role. Uses
+ * {@code instanceof} chains because the JVM generates a class on the first use of a pattern switch, which would delay
+ * the first election.
  */
 final class MessageSteps {
     private final RaftState raft;
@@ -95,7 +95,7 @@ final class MessageSteps {
             return dropProposal();
         }
         if (isOfLeader(message)) {
-            // Somebody has been elected in this very term.
+            // Another member has won the election for this term.
             parts.roles.becomeFollower(message.term(), message.from());
             obey(message);
         } else if (message instanceof VoteResponse answer) {
@@ -172,7 +172,7 @@ final class MessageSteps {
             raft.trace.info("%x no leader at term %d; dropping index reading msg", raft.id, raft.term);
             return;
         }
-        // A question of another member's that is passed on says nothing about this one's term.
+        // A request forwarded for another member must not carry this member's term as a confirmation of the leader.
         long followed = raft.config.sparesMessages() && sender(request) == raft.id ? raft.term : 0;
         raft.outbox.send(new ReadIndex(sender(request), raft.lead, request.requestId(), followed));
     }

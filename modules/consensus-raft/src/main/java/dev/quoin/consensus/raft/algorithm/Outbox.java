@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is to be sent. Most messages may leave at once. But an answer to an append or a vote is a promise to remember:
- * it waits until everything that is unstable now is durable, be it a promise to another member or to oneself. Refusals
- * wait too, since they may rest on something that is unstable.
+ * Queues outgoing messages. Most can be sent immediately. Append responses and vote responses promise that state
+ * survives a crash, so they wait until all currently unstable state is durable, even if the member addresses them to
+ * itself. Rejections also wait, because they may depend on unstable state.
  *
- * <p>To ask for votes is such a promise as well: never to campaign in that term again. Others can elect a candidate
- * without its own vote, and would elect it once more if it came back without having kept the term; then two logs would
- * differ although index and term are the same.
+ * <p>A vote request is a promise too: the candidate will never campaign in that term again. A candidate can win without
+ * its own vote. If it then restarted without having stored the term, it could win the same term again, and two logs
+ * could hold different entries with the same index and term.
  */
 final class Outbox {
     private final long ownId;
@@ -23,7 +23,11 @@ final class Outbox {
     private List<PeerMessage> now = new ArrayList<>();
     private List<Message> afterAppend = new ArrayList<>();
 
-    /** @param asksEarly whether requests for votes leave at once all the same */
+    /**
+     * Creates an empty outbox.
+     *
+     * @param asksEarly whether to send vote requests before the term is durable, which is unsafe
+     */
     Outbox(long ownId, boolean asksEarly) {
         this.ownId = ownId;
         this.asksEarly = asksEarly;
@@ -40,7 +44,9 @@ final class Outbox {
         now.add(message);
     }
 
-    /** A pre-vote is asked for before there is anything to keep. */
+    /**
+     * Returns true for a vote request that must wait until the new term is durable. A pre-vote has no state to persist.
+     */
     private boolean beginsTerm(PeerMessage message) {
         return message instanceof VoteRequest request && !request.preVote() && !asksEarly;
     }
@@ -49,14 +55,14 @@ final class Outbox {
         return now.isEmpty() && afterAppend.isEmpty();
     }
 
-    /** Hands over what may leave at once; the caller may add to the list. */
+    /** Removes and returns the messages that can be sent immediately. The caller may add to the list. */
     List<PeerMessage> takeNow() {
         List<PeerMessage> taken = now;
         now = new ArrayList<>();
         return taken;
     }
 
-    /** Hands over what has to wait; the caller may add to the list. */
+    /** Removes and returns the messages that must wait for the log write. The caller may add to the list. */
     List<Message> takeAfterAppend() {
         List<Message> taken = afterAppend;
         afterAppend = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a leader takes proposals. */
+/** Validates proposals on the leader and appends them to its log. */
 final class Proposals {
     private static final Entry EMPTY = Entry.proposal(Entry.NO_DATA);
 
@@ -23,7 +23,7 @@ final class Proposals {
         this.replication = replication;
     }
 
-    /** Commands that were proposed to this very member. All are taken, or none. */
+    /** Appends commands proposed on this member, either all or none. */
     StepResult proposeCommands(List<byte[]> commands) {
         if (closed()) {
             return StepResult.PROPOSAL_DROPPED;
@@ -36,7 +36,7 @@ final class Proposals {
         return append(entries);
     }
 
-    /** Entries of any type, from whomever. All are taken, or none. */
+    /** Appends entries of any type proposed on any member, either all or none. */
     StepResult propose(List<Entry> proposed) {
         if (closed()) {
             return StepResult.PROPOSAL_DROPPED;
@@ -64,7 +64,10 @@ final class Proposals {
         return StepResult.OK;
     }
 
-    /** Whether nothing is taken: it is no member any more, or hands over to somebody who has to catch up first. */
+    /**
+     * Returns true if proposals must be dropped: the leader was removed, or a leadership transfer needs its target to
+     * catch up.
+     */
     private boolean closed() {
         if (raft.leadTransferee != RaftState.NONE) {
             raft.trace.debug(
@@ -76,8 +79,8 @@ final class Proposals {
     }
 
     /**
-     * The entry, or an empty one in the place of a membership change that must not be now, or null for one that nobody
-     * can read.
+     * Returns the entry to append: the given entry, an empty entry in place of a membership change that is not allowed
+     * now, or null if the change cannot be decoded.
      */
     private @Nullable Entry admit(Entry entry, long index) {
         if (!entry.type().changesMembership()) {

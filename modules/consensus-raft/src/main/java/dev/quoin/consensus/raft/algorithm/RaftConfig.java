@@ -7,38 +7,38 @@ import dev.quoin.consensus.raft.algorithm.trace.Tracer;
 import java.util.function.IntUnaryOperator;
 
 /**
- * How a member takes part. Made by {@link #builder}.
+ * The settings of one Raft member. Create them with {@link #builder}.
  *
- * @param id the member's; not 0, not one of the two ids that stand for its threads
- * @param storage what is durable
- * @param applied the index up to which the state machine holds everything; entries up to there are not handed out again
- * @param electionTick ticks without a leader before a campaign; a member waits between this and twice this
- * @param heartbeatTick ticks between heartbeats; fewer than {@code electionTick}
- * @param asyncStorageWrites whether log and state machine are written by threads of their own, which answer with
- *     messages; then {@link RaftNode#advance} is not called
+ * @param id the member ID; neither 0 nor one of the two IDs reserved for the log and apply threads
+ * @param storage the durable log and state
+ * @param applied the state machine's applied index; entries up to it are not delivered again
+ * @param electionTick the election timeout in ticks; each member randomizes it between this value and twice this value
+ * @param heartbeatTick ticks between heartbeats; less than {@code electionTick}
+ * @param asyncStorageWrites whether separate threads write the log and the state machine and respond with messages; if
+ *     so, {@link RaftNode#advance} must not be called
  * @param maxSizePerMessage limit on the entries of one append, in encoded bytes; a single entry may be larger; 0 means
  *     one entry
- * @param maxCommittedSizePerReady limit on what is handed out to be applied and not yet reported as applied, in encoded
+ * @param maxCommittedSizePerReady limit on entries delivered for applying but not yet reported as applied, in encoded
  *     bytes
- * @param maxUncommittedSize limit on what a leader holds uncommitted, in bytes of data; beyond it proposals are dropped
- * @param maxInflightMessages limit on appends to one follower that it has not answered
- * @param maxInflightBytes limit on their data; at least {@code maxSizePerMessage}
- * @param checkQuorum whether a leader steps down when it does not hear from a majority for an election timeout, and
- *     voters that hear from a leader ignore candidates
- * @param preVote whether a campaign begins by asking whether it would succeed
- * @param readOnlyOption how a leader makes sure that it still leads before it answers a read
- * @param disableProposalForwarding whether a follower drops proposals instead of passing them on
- * @param disableConfChangeValidation whether a leader takes configuration changes unchecked; only for who checks them
- *     above
+ * @param maxUncommittedSize limit on the leader's uncommitted entries, in payload bytes; further proposals are dropped
+ * @param maxInflightMessages limit on unacknowledged appends per follower
+ * @param maxInflightBytes limit on the payload of those appends; at least {@code maxSizePerMessage}
+ * @param checkQuorum whether a leader steps down after an election timeout without contact with a majority, and voters
+ *     ignore candidates while they hear from a leader
+ * @param preVote whether a pre-vote precedes each election
+ * @param readOnlyOption how the leader confirms its leadership before it serves a read
+ * @param disableProposalForwarding whether a follower drops proposals instead of forwarding them
+ * @param disableConfChangeValidation whether the leader accepts configuration changes unchecked; only for callers that
+ *     validate them
  * @param stepDownOnRemoval whether a leader steps down once its own removal or demotion is applied
- * @param unsafeEarlyVoteRequests whether a candidate asks for votes before its term is durable, as etcd's Raft does
- *     with asynchronous storage writes; then it may lead the same term twice, with a crash in between. Only for
- *     comparing the two
- * @param sparesMessages whether a follower does not acknowledge what only tells the commit index, its question for a
- *     read confirms the leader, and a leader sends each follower what came up in a round together; off only for
- *     comparing messages with etcd's Raft
- * @param randomInt draws a number from 0 up to, not including, its argument; spreads the election timeouts
- * @param tracer where log lines go
+ * @param unsafeEarlyVoteRequests whether a candidate requests votes before its term is durable, as etcd's Raft does
+ *     with asynchronous storage writes. It can then lead the same term again after a crash, so use this only to compare
+ *     the two
+ * @param sparesMessages whether to reduce traffic: followers do not acknowledge commit-only appends, a follower's read
+ *     request confirms the leader, and the leader batches each round's updates per follower; disabled only to compare
+ *     messages with etcd's Raft
+ * @param randomInt returns a random number from 0 (inclusive) to its argument (exclusive); randomizes election timeouts
+ * @param tracer the destination of log lines
  */
 public record RaftConfig(
         long id,
@@ -62,13 +62,13 @@ public record RaftConfig(
         boolean sparesMessages,
         IntUnaryOperator randomInt,
         Tracer tracer) {
-    /** Where a limit does not limit. */
+    /** The value that disables a limit. */
     public static final long NO_LIMIT = Long.MAX_VALUE;
 
     /**
-     * Checks that the values make sense together.
+     * Validates the settings.
      *
-     * @throws IllegalArgumentException naming the first that does not
+     * @throws IllegalArgumentException for the first invalid setting
      */
     public RaftConfig {
         require(id != 0, "cannot use none as id");
@@ -87,7 +87,10 @@ public record RaftConfig(
                 "CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased");
     }
 
-    /** Starts from defaults: no limits, pre-vote and check-quorum on, safe reads, storage written in line. */
+    /**
+     * Returns a builder with the defaults: no size limits, pre-vote and check-quorum on, safe reads, synchronous
+     * storage writes.
+     */
     public static RaftConfigBuilder builder(long id, Storage storage) {
         return new RaftConfigBuilder(id, storage);
     }

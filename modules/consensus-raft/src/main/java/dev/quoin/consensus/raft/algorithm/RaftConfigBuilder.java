@@ -6,7 +6,7 @@ import dev.quoin.consensus.raft.algorithm.trace.Tracer;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what makes a {@link RaftConfig}; its components say what each value means. */
+/** Builds a {@link RaftConfig}, which documents each setting. */
 public final class RaftConfigBuilder {
     private final long id;
     private final Storage storage;
@@ -35,98 +35,98 @@ public final class RaftConfigBuilder {
         this.storage = storage;
     }
 
-    /** The index up to which the state machine holds everything; 0 by default. */
+    /** Sets the state machine's applied index; 0 by default. */
     public RaftConfigBuilder applied(long index) {
         applied = index;
         return this;
     }
 
-    /** Ticks without a leader before a campaign; 10 by default. */
+    /** Sets the election timeout in ticks; 10 by default. */
     public RaftConfigBuilder electionTick(int ticks) {
         electionTick = ticks;
         return this;
     }
 
-    /** Ticks between heartbeats; 1 by default. */
+    /** Sets the ticks between heartbeats; 1 by default. */
     public RaftConfigBuilder heartbeatTick(int ticks) {
         heartbeatTick = ticks;
         return this;
     }
 
-    /** Whether log and state machine are written by threads of their own; off by default. */
+    /** Sets whether separate threads write the log and the state machine; off by default. */
     public RaftConfigBuilder asyncStorageWrites(boolean on) {
         asyncStorageWrites = on;
         return this;
     }
 
-    /** Limit on the entries of one append; none by default. */
+    /** Sets the limit on the entries of one append; none by default. */
     public RaftConfigBuilder maxSizePerMessage(long bytes) {
         maxSizePerMessage = bytes;
         return this;
     }
 
-    /** Limit on what is handed out and not yet applied; none by default. */
+    /** Sets the size limit on entries delivered but not yet applied; none by default. */
     public RaftConfigBuilder maxCommittedSizePerReady(long bytes) {
         maxCommittedSizePerReady = bytes;
         return this;
     }
 
-    /** Limit on what a leader holds uncommitted; none by default. */
+    /** Sets the size limit on the leader's uncommitted entries; none by default. */
     public RaftConfigBuilder maxUncommittedSize(long bytes) {
         maxUncommittedSize = bytes;
         return this;
     }
 
-    /** Limit on unanswered appends to one follower; 256 by default. */
+    /** Sets the limit on unacknowledged appends per follower; 256 by default. */
     public RaftConfigBuilder maxInflightMessages(int messages) {
         maxInflightMessages = messages;
         return this;
     }
 
-    /** Limit on the data of unanswered appends to one follower; none by default. */
+    /** Sets the payload limit on unacknowledged appends per follower; none by default. */
     public RaftConfigBuilder maxInflightBytes(long bytes) {
         maxInflightBytes = bytes;
         return this;
     }
 
-    /** Whether a leader steps down without a quorum, and voters keep to it while they hear from it; on by default. */
+    /** Sets whether a leader steps down without a quorum and voters honor its lease; on by default. */
     public RaftConfigBuilder checkQuorum(boolean on) {
         checkQuorum = on;
         return this;
     }
 
-    /** Whether a campaign begins by asking whether it would succeed; on by default. */
+    /** Sets whether a pre-vote precedes each election; on by default. */
     public RaftConfigBuilder preVote(boolean on) {
         preVote = on;
         return this;
     }
 
-    /** How a leader makes sure that it still leads; by a round of heartbeats by default. */
+    /** Sets how the leader confirms its leadership for reads; with a heartbeat round by default. */
     public RaftConfigBuilder readOnlyOption(ReadOnlyOption option) {
         readOnlyOption = option;
         return this;
     }
 
-    /** Whether a follower drops proposals instead of passing them on; off by default. */
+    /** Sets whether a follower drops proposals instead of forwarding them; off by default. */
     public RaftConfigBuilder disableProposalForwarding(boolean on) {
         disableProposalForwarding = on;
         return this;
     }
 
-    /** Whether a leader takes configuration changes unchecked; off by default. */
+    /** Sets whether a leader accepts configuration changes unchecked; off by default. */
     public RaftConfigBuilder disableConfChangeValidation(boolean on) {
         disableConfChangeValidation = on;
         return this;
     }
 
-    /** Whether a leader steps down once its own removal is applied; off by default. */
+    /** Sets whether a leader steps down once its own removal is applied; off by default. */
     public RaftConfigBuilder stepDownOnRemoval(boolean on) {
         stepDownOnRemoval = on;
         return this;
     }
 
     /**
-     * Whether a candidate asks for votes before its term is durable; off by default, and only for comparisons with
+     * Sets whether a candidate asks for votes before its term is durable; off by default, and only for comparisons with
      * etcd's Raft.
      */
     public RaftConfigBuilder unsafeEarlyVoteRequests(boolean on) {
@@ -134,30 +134,28 @@ public final class RaftConfigBuilder {
         return this;
     }
 
-    /**
-     * Whether messages are left out that etcd's Raft sends although nobody learns anything from them; off by default.
-     */
+    /** Sets whether to omit redundant messages that etcd's Raft sends; off by default. */
     public RaftConfigBuilder sparesMessages(boolean on) {
         sparesMessages = on;
         return this;
     }
 
-    /** Draws a number below its argument; has to be given. */
+    /** Sets the source of random numbers below a given bound; required. */
     public RaftConfigBuilder randomInt(IntUnaryOperator source) {
         randomInt = source;
         return this;
     }
 
-    /** Where log lines go; nowhere by default. */
+    /** Sets the destination of log lines; they are discarded by default. */
     public RaftConfigBuilder tracer(Tracer target) {
         tracer = target;
         return this;
     }
 
     /**
-     * The configuration.
+     * Builds the configuration.
      *
-     * @throws IllegalArgumentException naming a value that does not make sense, or the missing source of randomness
+     * @throws IllegalArgumentException if a setting is invalid or the random source is missing
      */
     public RaftConfig build() {
         IntUnaryOperator random = randomInt;

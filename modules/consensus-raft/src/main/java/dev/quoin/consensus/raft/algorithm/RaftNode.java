@@ -18,15 +18,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member of a cluster. Owned by one thread, which drives it as the package description says; no method blocks or
- * does I/O. After an {@code InvariantViolation} it must not be used any more.
+ * The Raft state machine of one member. It is not thread-safe: one thread owns and drives it, as the package
+ * documentation describes. No method blocks or does I/O. It must not be used after an {@code InvariantViolation}.
  */
 public final class RaftNode {
     private final RaftState raft;
     private final RaftParts parts;
     private final MessageSteps steps;
 
-    /** Continues from what storage holds. */
+    /** Creates a follower from the state in storage. */
     public RaftNode(RaftConfig config) {
         HardState stored = config.storage().initialHardState();
         ConfState members = config.storage().initialConfState();
@@ -41,8 +41,8 @@ public final class RaftNode {
     }
 
     /**
-     * Begins the log of a new cluster: with one membership change for each initial member, committed already. All
-     * members begin alike. They are applied like any others, although they are in force at once.
+     * Initializes the log of a new cluster with one committed membership change per initial member. All members must
+     * start with the same changes. The changes take effect immediately, and are also applied like any other entry.
      *
      * @param changes in the form of {@link ConfChangeCodec#singleProposal}; at least one
      */
@@ -64,12 +64,12 @@ public final class RaftNode {
         }
     }
 
-    /** A tick of the caller's clock has passed. */
+    /** Advances the logical clock by one tick. */
     public void tick() {
         parts.ticker.tick();
     }
 
-    /** Takes a message from a peer, or from this member's own log or apply thread. */
+    /** Processes a message from a peer, or from this member's own log or apply thread. */
     public StepResult step(Message message) {
         if (message instanceof PeerMessage fromPeer
                 && fromPeer.isResponse()
@@ -92,7 +92,7 @@ public final class RaftNode {
         }
     }
 
-    /** Campaigns now, rather than when the election timeout passes. */
+    /** Starts a campaign without waiting for the election timeout. */
     public void campaign() {
         parts.elections.timeout();
     }
@@ -103,9 +103,9 @@ public final class RaftNode {
     }
 
     /**
-     * Proposes commands, which end up in the log in this order, all or none. A follower passes them on to the leader it
-     * knows. They may be lost without notice, so the proposer recognises its own when they are applied, and gives up by
-     * itself.
+     * Proposes commands, which are appended in order, either all or none. A follower forwards them to its leader.
+     * Proposals can be lost silently, so the caller must recognize its commands when they are applied and enforce its
+     * own timeout.
      *
      * @param commands at least one; the arrays are not copied
      */
@@ -117,7 +117,7 @@ public final class RaftNode {
                 raft.id, RaftState.NONE, commands.stream().map(Entry::proposal).toList()));
     }
 
-    /** Proposes a membership change. One that must not be now ends up in the log as an empty entry. */
+    /** Proposes a membership change. A change that is not allowed now is appended as an empty entry. */
     public StepResult proposeConfChange(ConfChange change) {
         return proposeEntry(ConfChangeCodec.proposal(change));
     }
@@ -128,41 +128,41 @@ public final class RaftNode {
     }
 
     /**
-     * Puts a membership change in force that the state machine has come to. Not called for one that it vetoes, which is
-     * thereby done with.
+     * Applies a membership change that the state machine has reached. To veto a change, skip this call; no other action
+     * is needed.
      *
-     * @return the configuration from now on
-     * @throws dev.quoin.consensus.raft.algorithm.confchange.ConfChangeException if it does not lead to a valid one;
-     *     nothing has changed then
+     * @return the new configuration
+     * @throws dev.quoin.consensus.raft.algorithm.confchange.ConfChangeException if the result would be invalid; the
+     *     configuration is then unchanged
      */
     public ConfState applyConfChange(ConfChange change) {
         return parts.memberships.apply(change);
     }
 
     /**
-     * Asks for an index such that a read is linearizable on a state applied up to there; it comes as a
-     * {@code ReadState}. May be lost without notice; who asked asks again, under another id.
+     * Requests a read index, which arrives as a {@code ReadState}. A read is linearizable once that index is applied.
+     * The request can be lost silently; the caller must then retry with a new request ID.
      *
-     * @param requestId never used twice, not even by a later life of this member
+     * @param requestId an ID that this member never reuses, even after a restart
      */
     public void readIndex(long requestId) {
         steps.step(new ReadIndex(RaftState.NONE, RaftState.NONE, requestId));
     }
 
-    /** Asks the leader to hand over to a voter. */
+    /** Asks the leader to transfer leadership to a voter. */
     public void transferLeader(long transferee) {
         steps.step(new TransferLeader(transferee, RaftState.NONE, 0));
     }
 
     /**
-     * Forgets the leader, so that this member grants votes although it heard of one; with pre-vote and check-quorum a
-     * cluster then gets over a leader's loss without waiting. Does nothing on a leader.
+     * Forgets the current leader, so that this member grants votes despite recent contact with it. With pre-vote and
+     * check-quorum, this lets a cluster replace a lost leader without waiting for the lease. Has no effect on a leader.
      */
     public void forgetLeader() {
         parts.voting.forgetLeader();
     }
 
-    /** The transport could not reach a peer, so messages to it are likely lost. */
+    /** Reports that the transport could not reach a peer, so messages to it were probably lost. */
     public void reportUnreachable(long peer) {
         Progress follower = followerToReport(peer);
         if (follower != null) {
@@ -170,7 +170,10 @@ public final class RaftNode {
         }
     }
 
-    /** The transport has delivered, or given up on, a snapshot. To be called for every one that it was given. */
+    /**
+     * Reports whether a snapshot was delivered. Must be called for every snapshot, or replication to the peer can stay
+     * paused.
+     */
     public void reportSnapshot(long peer, boolean delivered) {
         Progress follower = followerToReport(peer);
         if (follower != null) {
@@ -178,41 +181,41 @@ public final class RaftNode {
         }
     }
 
-    /** Whether {@link #ready} has something to hand out. Cheap. */
+    /** Returns true if {@link #ready} has work to return. This check is cheap. */
     public boolean hasReady() {
         return parts.replication.owesNews() || parts.readyAssembly.hasReady();
     }
 
-    /** Hands out what has to be done, once. */
+    /** Returns the pending work. Each item is returned only once. */
     public Ready ready() {
         parts.replication.endRound();
         return parts.readyAssembly.take();
     }
 
-    /** What was handed out last has been done. Only without asynchronous storage writes. */
+    /** Reports that the last {@link Ready} has been processed. Only for synchronous storage writes. */
     public void advance() {
         parts.readyAssembly.advance().forEach(steps::step);
     }
 
     /**
-     * Returns true while a follower has not heard of this leader's commit index. It hears of it with the next entries,
+     * Returns true while this leader has not sent its commit index to some follower. It is sent with the next entries,
      * with the next heartbeat, or after {@link #tellCommit}.
      */
     public boolean keepsCommit() {
         return parts.replication.owesCommit();
     }
 
-    /** Tells every follower of the commit index with what is ready next. */
+    /** Makes the next {@link Ready} send the commit index to every follower. */
     public void tellCommit() {
         parts.replication.hurryCommit();
     }
 
-    /** The member that this leader hands over to, or 0. */
+    /** Returns the target of the current leadership transfer, or 0. */
     public long leadTransferee() {
         return raft.leadTransferee;
     }
 
-    /** Member and index in turn: how far each member's log is known to agree with this leader's. */
+    /** Returns this leader's match index for each member, as alternating member IDs and indexes. */
     public long[] matches() {
         ProgressMap progress = raft.tracker.progress();
         long[] pairs = new long[2 * progress.size()];
@@ -223,7 +226,7 @@ public final class RaftNode {
         return pairs;
     }
 
-    /** The index up to which the logs of all members are known to agree with this leader's. */
+    /** Returns this leader's lowest match index over all members. */
     public long leastMatch() {
         ProgressMap progress = raft.tracker.progress();
         long least = Long.MAX_VALUE;
@@ -233,37 +236,37 @@ public final class RaftNode {
         return least;
     }
 
-    /** This member's id. */
+    /** Returns this member's ID. */
     public long id() {
         return raft.id;
     }
 
-    /** The latest term it has seen. */
+    /** Returns the latest term it has seen. */
     public long term() {
         return raft.term;
     }
 
-    /** The leader it knows, or 0. */
+    /** Returns the ID of the known leader, or 0. */
     public long lead() {
         return raft.lead;
     }
 
-    /** What it is. */
+    /** Returns the current role. */
     public Role role() {
         return raft.role;
     }
 
-    /** The highest index it knows to be committed. */
+    /** Returns the highest index it knows to be committed. */
     public long committed() {
         return raft.log.committed();
     }
 
-    /** The bytes of data that this leader has put into the log and not applied yet. */
+    /** Returns the payload bytes that this leader has appended but not yet applied. */
     public long uncommittedBytes() {
         return parts.leaderLog.uncommittedBytes();
     }
 
-    /** The highest index that its state machine has reported as applied. */
+    /** Returns the highest index that the state machine has reported as applied. */
     public long applied() {
         return raft.log.applying().applied();
     }
@@ -273,7 +276,7 @@ public final class RaftNode {
         return raft.log.stableIndex();
     }
 
-    /** The index of the last entry of its log. */
+    /** Returns the index of the last entry of its log. */
     public long lastIndex() {
         return raft.log.lastIndex();
     }
@@ -283,12 +286,12 @@ public final class RaftNode {
         return raft.pendingConfIndex > applied();
     }
 
-    /** The configuration it goes by. */
+    /** Returns the active configuration. */
     public ConfState config() {
         return raft.tracker.config();
     }
 
-    /** All of it, copied. */
+    /** Returns a copy of the member's state. */
     public RaftStatus status() {
         return new RaftStatus(
                 raft.id,
@@ -320,7 +323,7 @@ public final class RaftNode {
                 raft.id, voters, raft.term, committed(), applied(), lastIndex(), raft.log.lastTerm());
     }
 
-    /** Until the next change of role or term. */
+    /** Overrides the randomized election timeout until the next change of role or term. */
     void randomizedElectionTimeout(int ticks) {
         raft.timers.randomizedElectionTimeout(ticks);
     }

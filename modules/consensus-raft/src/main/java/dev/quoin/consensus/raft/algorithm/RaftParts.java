@@ -1,6 +1,6 @@
 package dev.quoin.consensus.raft.algorithm;
 
-/** The parts of one member, each knowing only those it needs. */
+/** Wires the components of one member, giving each only its own dependencies. */
 final class RaftParts {
     final LeaderLog leaderLog;
     final Replication replication;

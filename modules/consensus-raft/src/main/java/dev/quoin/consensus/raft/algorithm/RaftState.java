@@ -9,9 +9,9 @@ import dev.quoin.consensus.raft.algorithm.tracker.ProgressTracker;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the parts of one member share: who it is, what it has promised, and what it knows. */
+/** The state shared by the components of one member. Only the thread that owns the {@link RaftNode} may access it. */
 final class RaftState {
-    /** Nobody, where a member's id is expected. */
+    /** The member ID that means no member. */
     static final long NONE = 0;
 
     final long id;
@@ -27,10 +27,13 @@ final class RaftState {
     long lead = NONE;
     Role role = Role.FOLLOWER;
 
-    /** Whom the leader hands over to, or {@link #NONE}. */
+    /** The target of the current leadership transfer, or {@link #NONE}. */
     long leadTransferee = NONE;
 
-    /** A leader proposes no membership change before this is applied: up to here there may be one that is not. */
+    /**
+     * The highest index that may hold an unapplied membership change. The leader accepts no other change until this
+     * index is applied, so that only one is pending at a time.
+     */
     long pendingConfIndex;
 
     /** Whether the log or the state machine makes no progress. Such a member lets the others campaign first. */
@@ -49,8 +52,8 @@ final class RaftState {
     }
 
     /**
-     * As of the last stop. An advance of the commit index is not fsynced, so what is stored of it may be behind what
-     * was cut off the log, or behind what the state machine holds; both were committed.
+     * Restores the state at startup. A commit index advance is not fsynced, so the stored value may be lower than the
+     * compaction index or the applied index; both are known to be committed.
      */
     void restore(HardState state, long applied) {
         if (state.commit() > log.lastIndex()) {
@@ -78,13 +81,16 @@ final class RaftState {
         return new SoftState(lead, role);
     }
 
-    /** Whether it may campaign: it has a vote, and its log is not about to be replaced. */
+    /** Returns true if this member may campaign: it is a voter and has no pending snapshot. */
     boolean promotable() {
         Progress own = tracker.progress(id);
         return own != null && !own.isLearner() && !log.hasPendingSnapshot();
     }
 
-    /** Whether a leader has committed an entry of its own term, and so knows what is committed. */
+    /**
+     * Returns true if the leader has committed an entry of its own term. Only then is its commit index known to be
+     * current.
+     */
     boolean committedInCurrentTerm() {
         return log.term(log.committed()) == term;
     }

@@ -5,15 +5,15 @@ import dev.quoin.consensus.raft.algorithm.message.HardState;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressMap;
 
 /**
- * A member's state at one moment; a copy.
+ * A point-in-time copy of a member's state.
  *
- * @param id the member's
- * @param hardState what it must not forget
- * @param softState what it may forget
- * @param applied the index up to which its state machine has reported
- * @param leadTransferee whom it hands over to, or 0
- * @param config the configuration it goes by
- * @param progress of everybody, on a leader; otherwise empty
+ * @param id the member ID
+ * @param hardState the persistent state
+ * @param softState the volatile state
+ * @param applied the highest index reported as applied
+ * @param leadTransferee the target of a leadership transfer, or 0
+ * @param config the active configuration
+ * @param progress the progress of all members on a leader; otherwise empty
  */
 public record RaftStatus(
         long id,

@@ -12,7 +12,7 @@ import dev.quoin.consensus.raft.algorithm.tracker.Progress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How a leader answers reads. */
+/** Serves read index requests on the leader (Raft thesis, section 6.4). */
 final class Reads {
     private final RaftState raft;
     private final Replication replication;
@@ -24,13 +24,13 @@ final class Reads {
         this.replication = replication;
     }
 
-    /** Another term or role: who waits asks again. */
+    /** Drops all pending reads after a change of term or role. Their callers must retry. */
     void reset() {
         queue.reset();
         early.clear();
     }
 
-    /** What heartbeats carry. */
+    /** Returns the read context for the next heartbeats. */
     long context() {
         return queue.context();
     }
@@ -39,12 +39,12 @@ final class Reads {
         if (raft.committedInCurrentTerm()) {
             serve(request);
         } else if (early.size() < ReadQueue.MAX_WAITING) {
-            // A new leader does not know yet what its predecessors have committed.
+            // A new leader's commit index may be stale until it commits an entry of its own term.
             early.add(request);
         }
     }
 
-    /** The commit index has moved, in the leader's own term. */
+    /** Serves the reads that waited for the leader's first commit in its term. */
     void onCommit() {
         if (early.isEmpty()) {
             return;
@@ -74,8 +74,8 @@ final class Reads {
     }
 
     /**
-     * Whether who asks and this leader are a quorum. When the question was asked, the other was still in this term, and
-     * this leader is now: so nobody can have been elected by a quorum before the read began.
+     * Returns true if the requester and this leader form a quorum. The requester was in this term when it sent the
+     * request and the leader still is, so no quorum can have elected another leader before the read began.
      */
     private boolean isConfirmedBy(ReadIndex request) {
         return request.followedTerm() == raft.term

@@ -11,20 +11,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member wants done, handed out once. With asynchronous storage writes only the soft state, the read states, the
- * messages, the append and the apply are the caller's business; without, there are no append and apply, and messages
- * are sent after everything else is written.
+ * A batch of work for the caller, returned only once. With asynchronous storage writes, the caller handles only the
+ * soft state, read states, messages, append and apply. With synchronous writes, append and apply are null, and the
+ * caller must send the messages after it has written everything else.
  *
- * @param softState if it changed
- * @param hardState if it changed
- * @param readStates reads that may go on, once applied up to their index
- * @param entries to append to the log
- * @param snapshot to install before the entries of a later round, or null
- * @param committedEntries to apply, in order
- * @param messages to other members. With asynchronous storage writes they leave at once, before anything is written:
- *     whatever has to wait is among the responses of the append
- * @param mustSync whether hard state and entries have to be durable before the messages leave; false for a mere advance
- *     of the commit index
+ * @param softState the new soft state, or null if unchanged
+ * @param hardState the new hard state, or null if unchanged
+ * @param readStates reads that can proceed once their index is applied
+ * @param entries entries to append to the log
+ * @param snapshot a snapshot to install before the entries of a later round, or null
+ * @param committedEntries entries to apply, in order
+ * @param messages messages for other members. With asynchronous storage writes they are sent immediately; messages that
+ *     must wait for a write are among the responses of the append
+ * @param mustSync whether the hard state and entries must be durable before the messages are sent; false if only the
+ *     commit index advanced
  * @param append work for the log thread; only with asynchronous storage writes
  * @param apply work for the apply thread; only with asynchronous storage writes
  */

@@ -16,15 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what has to be done since the last time, and hands it out once. */
+/** Collects the work that accumulated since the last {@link Ready} into the next one. */
 final class ReadyAssembly {
     private final RaftState raft;
     private final RaftLog log;
     private final Applying applying;
     private final boolean async;
     /**
-     * With storage written in line, entries may be applied that are written in the same round, since the caller writes
-     * them first.
+     * True with synchronous writes: the caller writes entries before it applies them, so both can happen in one round.
      */
     private final boolean applyUnstable;
 
@@ -40,13 +39,13 @@ final class ReadyAssembly {
         applyUnstable = !async;
     }
 
-    /** What is so now is known to the caller. */
+    /** Marks the current soft and hard state as known to the caller. */
     void assumeHandedOut() {
         handedSoft = raft.softState();
         handedHard = raft.hardState();
     }
 
-    /** Not even the hard state is known to the caller. */
+    /** Makes the next {@link Ready} include the hard state. */
     void assumeNothingStored() {
         handedHard = HardState.EMPTY;
     }
@@ -89,7 +88,7 @@ final class ReadyAssembly {
                 takeSoft(), hard, takeReads(), entries, snapshot, committed, messages, mustSync, append, apply);
     }
 
-    /** What was handed out last has been done. */
+    /** Returns the local messages that were deferred until the last {@link Ready} was processed. */
     List<Message> advance() {
         if (async) {
             throw raft.trace.fatal("Advance must not be called when using AsyncStorageWrites");
@@ -100,9 +99,9 @@ final class ReadyAssembly {
     }
 
     /**
-     * What the log thread answers when all that is unstable now is durable. It names the last unstable entry even if
-     * that was handed out earlier: the report that came with it may have been of an earlier term and so have been
-     * ignored.
+     * Builds the response that the log thread delivers once all currently unstable state is durable. It names the last
+     * unstable entry even if an earlier round included that entry, because the earlier response may have been ignored
+     * for its outdated term.
      */
     private @Nullable StorageAppended appended(@Nullable Snapshot snapshot) {
         if (log.hasUnstableEntries()) {

@@ -11,7 +11,7 @@ import dev.quoin.consensus.raft.algorithm.tracker.ProgressMap;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressState;
 import java.util.List;
 
-/** What a leader sends to its followers. */
+/** Sends appends, heartbeats and snapshots from the leader to its followers (Raft thesis, section 3.5). */
 final class Replication {
     private final RaftState raft;
     private boolean owesNews;
@@ -22,7 +22,7 @@ final class Replication {
         this.raft = raft;
     }
 
-    /** An append for everybody who may be sent to, if only to tell of the commit index. */
+    /** Sends an append to every unpaused follower, even if it carries only the commit index. */
     void broadcastAppend() {
         if (raft.config.sparesMessages()) {
             owesNews = true;
@@ -31,7 +31,7 @@ final class Replication {
         }
     }
 
-    /** Tells everybody who may be sent to of a commit index that has moved, with the entries that they lack. */
+    /** Sends a new commit index and any missing entries to every unpaused follower. */
     void broadcastCommit() {
         if (raft.config.sparesMessages()) {
             owesNews = true;
@@ -50,26 +50,26 @@ final class Replication {
         return owesNews;
     }
 
-    /** Returns true while a follower has not heard of the commit index. Nobody waits for it there. */
+    /** Returns true while the commit index is withheld from a follower on which no request waits for it. */
     boolean owesCommit() {
         return owesCommit;
     }
 
-    /** The next {@link #endRound} tells everybody of the commit index. */
+    /** Makes the next {@link #endRound} send the commit index to all followers. */
     void hurryCommit() {
         owesNews |= owesCommit;
         hurried = owesCommit;
     }
 
-    /** Somebody at a follower waits until an index is committed there. */
+    /** Records that a request on a follower waits for an index to be committed. */
     void await(Progress follower, long index) {
         follower.awaits(index);
         owesNews |= owesCommit;
     }
 
     /**
-     * Sends what was put off, together: however much came in, each follower hears of it once. A commit index alone
-     * waits for the next entries, unless somebody waits for it.
+     * Sends the deferred updates, batched per follower. A commit-only update waits for the next entries unless a
+     * request on that follower needs it.
      */
     void endRound() {
         if (!owesNews) {
@@ -100,7 +100,7 @@ final class Replication {
         sendMissing(to, follower);
     }
 
-    /** The same for one follower that was not told yet. */
+    /** Sends the commit index to one follower that lacks it, or defers that to {@link #endRound}. */
     void bumpCommit(long to, Progress follower) {
         if (raft.config.sparesMessages()) {
             owesNews = true;
@@ -110,19 +110,19 @@ final class Replication {
     }
 
     private void sendCommit(long to, Progress follower) {
-        // Where the window is full, or the follower is probed, its answer is the sign of life that is waited for.
+        // If the window is full or the follower is being probed, the leader needs a response to resume replication.
         boolean quiet = raft.config.sparesMessages()
                 && follower.state() == ProgressState.REPLICATE
                 && !follower.inflights().full();
         send(to, follower, true, quiet);
     }
 
-    /** An append for everybody who lacks entries and may be sent to. */
+    /** Sends an append to every unpaused follower that lacks entries. */
     void broadcastMissing() {
         broadcast(false);
     }
 
-    /** Sends every follower as many appends as it lacks and may be sent. */
+    /** Sends every follower its missing entries, as far as flow control allows. */
     void resumeAll() {
         ProgressMap progress = raft.tracker.progress();
         for (int i = 0; i < progress.size(); i++) {
@@ -142,9 +142,9 @@ final class Replication {
     }
 
     /**
-     * A heartbeat for everybody.
+     * Sends a heartbeat to every follower.
      *
-     * @param readContext the latest read that waits for this round, or 0
+     * @param readContext the number of the latest read that waits for this round, or 0
      */
     void broadcastHeartbeat(long readContext) {
         ProgressMap progress = raft.tracker.progress();
@@ -155,19 +155,22 @@ final class Replication {
         }
     }
 
-    /** A follower may be told of a commit index only as far as its log is known to be the leader's. */
+    /**
+     * Sends a heartbeat. The commit index is capped at the match index; otherwise the follower could commit entries
+     * that differ from the leader's.
+     */
     private void sendHeartbeat(long to, Progress follower, long readContext) {
         long commit = Math.min(follower.match(), raft.log.committed());
         raft.outbox.send(new Heartbeat(raft.id, to, raft.term, commit, readContext));
         follower.sentCommit(commit);
     }
 
-    /** An append for one follower, if it may be sent to. */
+    /** Sends an append to one follower unless it is paused. */
     void sendAppend(long to, Progress follower) {
         send(to, follower, true);
     }
 
-    /** As many appends as one follower lacks and may be sent. */
+    /** Sends one follower its missing entries, as far as flow control allows. */
     void sendMissing(long to, Progress follower) {
         boolean more = true;
         while (more) {
@@ -195,13 +198,13 @@ final class Replication {
                 return evenIfEmpty && sendSnapshot(to, follower);
             }
             if (found.isEmpty() && follower.next() <= raft.log.lastIndex()) {
-                // They are being read from disk, and resumeAll sends them.
+                // The entries are being loaded from disk; resumeAll sends them afterwards.
                 return false;
             }
             entries = found;
         }
-        // A full window still lets empty appends through: were all that filled it lost, nothing else would ever free
-        // it.
+        // Empty appends pass even if the window is full. Otherwise, losing all in-flight appends would block it
+        // forever.
         if (entries.isEmpty() && !evenIfEmpty) {
             return false;
         }

@@ -1,6 +1,6 @@
 package dev.quoin.consensus.raft.algorithm;
 
-/** What a member currently is. */
+/** The role of a member. */
 public enum Role {
     /** Follows a leader, or waits for one. */
     FOLLOWER("StateFollower"),
@@ -8,7 +8,7 @@ public enum Role {
     CANDIDATE("StateCandidate"),
     /** Leads its term. */
     LEADER("StateLeader"),
-    /** Asks whether a campaign would succeed, without a new term. */
+    /** Runs a pre-vote, without incrementing the term. */
     PRE_CANDIDATE("StatePreCandidate");
 
     private final String label;
@@ -17,7 +17,7 @@ public enum Role {
         this.label = label;
     }
 
-    /** etcd's name for it. */
+    /** Returns etcd's name for it. */
     @Override
     public String toString() {
         return label;

@@ -5,7 +5,7 @@ import dev.quoin.consensus.raft.algorithm.message.EntryType;
 import dev.quoin.consensus.raft.algorithm.tracker.Progress;
 import java.util.List;
 
-/** How a member changes its role. */
+/** Performs role transitions. */
 final class Roles {
     private final RaftState raft;
     private final LeaderLog leaderLog;
@@ -24,7 +24,7 @@ final class Roles {
         raft.trace.info("%x became follower at term %d", raft.id, raft.term);
     }
 
-    /** Begins a term of its own, and votes for itself. */
+    /** Increments the term and votes for this member. */
     void becomeCandidate() {
         refuseIf(raft.role == Role.LEADER, "invalid transition [leader -> candidate]");
         reset(raft.term + 1);
@@ -33,7 +33,10 @@ final class Roles {
         raft.trace.info("%x became candidate at term %d", raft.id, raft.term);
     }
 
-    /** Only asks: neither term nor vote changes, so that nobody is disturbed who can do without. */
+    /**
+     * Starts a pre-vote. It changes neither term nor vote, so it cannot disrupt a working leader (Raft thesis, section
+     * 9.6).
+     */
     void becomePreCandidate() {
         refuseIf(raft.role == Role.LEADER, "invalid transition [leader -> pre-candidate]");
         raft.tracker.votes().reset();
@@ -53,15 +56,15 @@ final class Roles {
             own.becomeReplicate();
             own.setRecentActive(true);
         }
-        // There may be a membership change anywhere in the log; rather than look for it, wait for all of the log.
+        // Any entry may be a membership change. Instead of scanning the log, wait until all of it is applied.
         raft.pendingConfIndex = raft.log.lastIndex();
         beginTerm();
         raft.trace.info("%x became leader at term %d", raft.id, raft.term);
     }
 
     /**
-     * What earlier terms left in the log is committed together with the first entry of this one; so there is one at
-     * once.
+     * Appends an empty entry, because entries of earlier terms are committed only together with an entry of the current
+     * term.
      */
     private void beginTerm() {
         Entry empty = new Entry(raft.term, raft.log.lastIndex() + 1, EntryType.NORMAL, Entry.NO_DATA);

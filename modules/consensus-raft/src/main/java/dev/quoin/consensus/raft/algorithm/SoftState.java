@@ -1,9 +1,9 @@
 package dev.quoin.consensus.raft.algorithm;
 
 /**
- * What a member may forget.
+ * The state that a member does not persist.
  *
- * @param lead the leader it knows, or 0
- * @param role what it is itself
+ * @param lead the ID of the known leader, or 0
+ * @param role the member's role
  */
 public record SoftState(long lead, Role role) {}

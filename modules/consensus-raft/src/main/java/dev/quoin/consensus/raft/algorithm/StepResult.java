@@ -1,15 +1,15 @@
 package dev.quoin.consensus.raft.algorithm;
 
-/** What became of something that a member was told. */
+/** The result of passing a message or proposal to a member. */
 public enum StepResult {
-    /** Taken in; that says nothing about its success. */
+    /** The input was accepted. This does not imply that the operation will succeed. */
     OK("ok"),
     /**
-     * A proposal was dropped: there is no leader, or it hands over, is being removed, or holds too much that is not
-     * committed.
+     * A proposal was dropped: there is no leader, or the leader is transferring leadership, is being removed, or has
+     * reached its uncommitted size limit.
      */
     PROPOSAL_DROPPED("raft proposal dropped"),
-    /** An answer from somebody who is not in the configuration; ignored. */
+    /** A response was ignored because its sender is not in the configuration. */
     PEER_NOT_FOUND("raft: cannot step as peer not found");
 
     private final String label;
@@ -18,7 +18,7 @@ public enum StepResult {
         this.label = label;
     }
 
-    /** The text etcd gives such an error. */
+    /** Returns etcd's text for this result. */
     @Override
     public String toString() {
         return label;

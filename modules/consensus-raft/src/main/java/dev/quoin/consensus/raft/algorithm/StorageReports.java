@@ -7,7 +7,7 @@ import dev.quoin.consensus.raft.algorithm.message.StorageApplied;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a member learns from its own log and apply threads. */
+/** Handles completion reports from the member's log and apply threads. */
 final class StorageReports {
     private final RaftState raft;
     private final LeaderLog leaderLog;
@@ -27,9 +27,9 @@ final class StorageReports {
     }
 
     /**
-     * A report of an earlier term. Its entries may meanwhile have been overwritten, and overwritten again by the same
-     * ones; a write that is still in progress could bring back the ones in between. A later report, of this term, tells
-     * when they are stable. A snapshot is valid in any term.
+     * Handles a report from an earlier term without marking its entries stable. They may since have been overwritten
+     * and then restored, and a write still in progress could put the intermediate entries on disk. A later report from
+     * the current term marks them stable. A snapshot is valid in any term.
      */
     void onOutdated(StorageAppended report) {
         if (report.index() != 0) {

@@ -9,7 +9,7 @@ import dev.quoin.consensus.raft.algorithm.message.StorageAppended;
 import dev.quoin.consensus.raft.algorithm.message.VoteRequest;
 import dev.quoin.consensus.raft.algorithm.message.VoteResponse;
 
-/** What the term of a message does, before its content counts. */
+/** Checks the term of each message before its content is processed. */
 final class TermGate {
     private final RaftState raft;
     private final Roles roles;
@@ -23,7 +23,7 @@ final class TermGate {
         this.storageReports = storageReports;
     }
 
-    /** Brings this member into the term of a message, if need be. Returns whether its content counts. */
+    /** Moves this member to the message's term if required. Returns true if the message should be processed. */
     boolean admit(Message message) {
         long term = message.term();
         if (term == 0 || term == raft.term) {
@@ -46,7 +46,10 @@ final class TermGate {
         return true;
     }
 
-    /** Pre-votes are of a term that nobody has begun: neither the request nor its grant raises anybody's. */
+    /**
+     * Returns true for a pre-vote request or grant. Their term has not started yet, so they must not raise the
+     * receiver's term.
+     */
     private static boolean isOfFutureTerm(Message message) {
         return (message instanceof VoteRequest request && request.preVote())
                 || (message instanceof VoteResponse answer && answer.preVote() && !answer.reject());
@@ -60,8 +63,7 @@ final class TermGate {
         switch (message) {
             case Append append when answersOutdated() -> answerOutdated(append);
             case Heartbeat heartbeat when answersOutdated() -> answerOutdated(heartbeat);
-            // Were these dropped, two members could wait for each other: one with the higher term, one with the longer
-            // log.
+            // Dropping these could deadlock two members: one with the higher term and one with the longer log.
             case VoteRequest request when request.preVote() -> voting.reject(request);
             case StorageAppended report -> storageReports.onOutdated(report);
             default ->
@@ -77,8 +79,8 @@ final class TermGate {
     }
 
     /**
-     * A leader of an earlier term, which learns from the answer that there is a later one. Without, this member might
-     * be stuck: its own votes are ignored by those who hear from that leader.
+     * Notifies the leader of an earlier term about the current term. Otherwise this member could be stuck, because
+     * members that hear from that leader ignore its vote requests.
      */
     private void answerOutdated(Message message) {
         raft.outbox.send(AppendResponse.accepted(raft.id, message.from(), raft.term, 0));

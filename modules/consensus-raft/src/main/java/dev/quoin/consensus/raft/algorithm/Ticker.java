@@ -2,7 +2,7 @@ package dev.quoin.consensus.raft.algorithm;
 
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressMap;
 
-/** What time does to a member. */
+/** Triggers elections, heartbeats and quorum checks on clock ticks. */
 final class Ticker {
     private final RaftState raft;
     private final RaftParts parts;
@@ -32,7 +32,7 @@ final class Ticker {
         raft.timers.tickHeartbeat();
         if (raft.timers.takeElectionTimeout()) {
             checkQuorum();
-            // Whom it wanted to hand over to did not make it in time: it goes on leading.
+            // A pending leadership transfer has timed out, so this member remains the leader.
             parts.transfers.abort();
             parts.autoLeave.ifDue();
         }
@@ -41,7 +41,10 @@ final class Ticker {
         }
     }
 
-    /** A leader that does not hear from a quorum cannot commit anything, and may have been replaced without knowing. */
+    /**
+     * Steps down if no quorum has been active. Such a leader cannot commit and may already have been replaced (Raft
+     * thesis, section 6.2).
+     */
     private void checkQuorum() {
         if (!raft.config.checkQuorum()) {
             return;

@@ -2,7 +2,7 @@ package dev.quoin.consensus.raft.algorithm;
 
 import java.util.function.IntUnaryOperator;
 
-/** Counts ticks. What time a tick takes is the caller's business. */
+/** Counts ticks for the election and heartbeat timers. The caller defines the duration of a tick. */
 final class Timers {
     /** Extra election timeouts that a stalled member waits: enough for two attempts by the others. */
     private static final int STALLED_TIMEOUTS = 4;
@@ -20,7 +20,10 @@ final class Timers {
         randomInt = config.randomInt();
     }
 
-    /** A new role or term: all starts anew, with another election timeout, so that two members rarely collide twice. */
+    /**
+     * Restarts both timers for a new role or term, and draws a new election timeout so that repeated split votes are
+     * unlikely.
+     */
     void reset() {
         electionElapsed = 0;
         heartbeatElapsed = 0;
@@ -45,14 +48,14 @@ final class Timers {
     }
 
     /**
-     * Returns true if a member that is no leader has waited long enough. A stalled member campaigns only as a last
-     * resort: all members may be stalled, or its log may be the only one that can win.
+     * Returns true if a non-leader's election timeout has expired. A stalled member campaigns only as a last resort:
+     * all members may be stalled, or its log may be the only one that can win.
      */
     boolean electionDue(boolean stalled) {
         return electionElapsed >= randomizedElectionTimeout + (stalled ? STALLED_TIMEOUTS * electionTick : 0);
     }
 
-    /** Whether a full election timeout has passed; starts the next, if so. */
+    /** Returns true and restarts the timer if a full election timeout has passed. */
     boolean takeElectionTimeout() {
         if (electionElapsed < electionTick) {
             return false;
@@ -61,7 +64,7 @@ final class Timers {
         return true;
     }
 
-    /** Whether heartbeats are due; starts the next interval, if so. */
+    /** Returns true and restarts the timer if heartbeats are due. */
     boolean takeHeartbeat() {
         if (heartbeatElapsed < heartbeatTick) {
             return false;
@@ -70,7 +73,7 @@ final class Timers {
         return true;
     }
 
-    /** How many ticks are left until a leader that was just heard of loses its lease; not positive when it has. */
+    /** Returns the ticks left in the leader's lease; 0 or less if it has expired. */
     int leaseRemaining() {
         return electionTick - electionElapsed;
     }

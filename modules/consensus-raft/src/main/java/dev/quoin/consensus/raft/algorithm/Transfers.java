@@ -3,7 +3,10 @@ package dev.quoin.consensus.raft.algorithm;
 import dev.quoin.consensus.raft.algorithm.message.TimeoutNow;
 import dev.quoin.consensus.raft.algorithm.tracker.Progress;
 
-/** How a leader hands over. Until that is done, or an election timeout has passed, it takes no proposals. */
+/**
+ * Transfers leadership (Raft thesis, section 3.10). The leader drops proposals until the transfer completes or an
+ * election timeout passes.
+ */
 final class Transfers {
     private final RaftState raft;
     private final Replication replication;
@@ -50,10 +53,7 @@ final class Transfers {
         }
     }
 
-    /**
-     * A follower has caught up with something; if it is the one to hand over to, and it has everything, it may
-     * campaign.
-     */
+    /** Tells the transfer target to campaign once its log has caught up. */
     void onProgress(long from, Progress progress) {
         if (from == raft.leadTransferee && progress.match() == raft.log.lastIndex()) {
             raft.trace.info("%x sent MsgTimeoutNow to %x after received MsgAppResp", raft.id, from);

@@ -4,7 +4,7 @@ import dev.quoin.consensus.raft.algorithm.message.VoteRequest;
 import dev.quoin.consensus.raft.algorithm.message.VoteResponse;
 import dev.quoin.consensus.raft.algorithm.read.ReadOnlyOption;
 
-/** How a member votes. */
+/** Handles vote and pre-vote requests. */
 final class Voting {
     private final RaftState raft;
 
@@ -12,7 +12,7 @@ final class Voting {
         this.raft = raft;
     }
 
-    /** Votes, or refuses to. Learners vote too: one may have been made a voter without having heard of it. */
+    /** Grants or rejects a vote. Learners vote too, because a learner may have been promoted without knowing it yet. */
     void onVoteRequest(VoteRequest request) {
         boolean free = raft.vote == RaftState.NONE && raft.lead == RaftState.NONE;
         boolean canVote = raft.vote == request.from() || free || (request.preVote() && request.term() > raft.term);
@@ -21,7 +21,8 @@ final class Voting {
             return;
         }
         traceVote("cast", request);
-        // A granted pre-vote is of a term that this member may not be in; its own would look outdated to the candidate.
+        // A grant carries the request's term. For a pre-vote this member's term may be lower, and the candidate would
+        // discard it as stale.
         raft.outbox.send(VoteResponse.granted(raft.id, request.from(), request.term(), request.preVote()));
         if (!request.preVote()) {
             raft.timers.restartElection();
@@ -37,7 +38,10 @@ final class Voting {
                 new VoteResponse(raft.id, request.from(), raft.term, request.preVote(), true, commit, commitTerm));
     }
 
-    /** Whether a leader was heard of so recently that nobody else can need a vote, unless the leader itself says so. */
+    /**
+     * Returns true if a request must be ignored because the leader's lease has not expired (Raft thesis, section
+     * 4.2.3). Leadership transfers are exempt.
+     */
     boolean ignoresInLease(VoteRequest request) {
         boolean inLease = raft.config.checkQuorum() && raft.lead != RaftState.NONE && raft.timers.leaseRemaining() > 0;
         if (request.transfer() || !inLease) {
@@ -60,8 +64,8 @@ final class Voting {
     }
 
     /**
-     * A follower acts as if it had not heard of a leader. Not with reads by lease, which trust that it votes for
-     * nobody.
+     * Makes a follower forget its leader. Refused with lease-based reads, which rely on followers not voting during the
+     * lease.
      */
     void forgetLeader() {
         if (raft.role != Role.FOLLOWER) {

@@ -22,20 +22,20 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Turns messages into those of etcd ({@code raftpb.Message}) and back. What only this engine says is left out, and does
- * no harm by that: an append that needs no answer is answered, and a refused vote tells no commit index.
+ * Converts messages to and from etcd's {@code raftpb.Message}. Quoin's extensions are omitted, which is safe: a quiet
+ * append gets a response, and a vote rejection carries no commit index.
  */
 public final class EtcdCodec {
-    /** What a vote says that the leader asked for. */
+    /** The context that marks a vote request as part of a leadership transfer. */
     private static final byte[] TRANSFER = "CampaignTransfer".getBytes(US_ASCII);
 
     private EtcdCodec() {}
 
     /**
-     * The parts of a message, to be sent one after the other. Large data is not copied.
+     * Encodes a message as parts to be sent in order. Large payloads are not copied.
      *
-     * @param forEtcd makes entries such as an etcd reads them
-     * @param announcement goes with a snapshot
+     * @param forEtcd converts entries to the form that etcd reads
+     * @param announcement the data that accompanies a snapshot
      */
     public static List<byte[]> encode(PeerMessage message, UnaryOperator<Entry> forEtcd, byte[] announcement) {
         FieldWriter out = new FieldWriter();
@@ -94,7 +94,11 @@ public final class EtcdCodec {
         out.data(EtcdFields.ENTRY_DATA, entry.data());
     }
 
-    /** @throws IllegalArgumentException saying what is wrong with the bytes, or that the message has no place here */
+    /**
+     * Decodes a message from etcd.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed or the type is not a peer message
+     */
     public static PeerMessage decode(byte[] bytes) {
         EtcdFields m = new EtcdFields(bytes);
         return switch (m.type) {

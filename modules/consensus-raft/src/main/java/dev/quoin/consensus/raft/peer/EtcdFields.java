@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A message of an etcd, field by field ({@code raftpb.Message}); which of them mean something depends on its type. */
+/** The fields of an etcd {@code raftpb.Message}. The message type determines which are meaningful. */
 final class EtcdFields {
     static final int TYPE = 1;
     static final int TO = 2;
@@ -97,7 +97,7 @@ final class EtcdFields {
         return new Entry(term, index, EntryType.ofCode(type), data);
     }
 
-    /** A number that travels as eight bytes. */
+    /** Encodes a number as 8 bytes. */
     static byte[] eight(long number) {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
@@ -106,12 +106,12 @@ final class EtcdFields {
         return number == 0 ? Entry.NO_DATA : eight(number);
     }
 
-    /** The number of a read round, which is only given back; 0 for none. */
+    /** Returns the read round number, which is only echoed, or 0 if there is none. */
     long contextNumber() {
         return context.length == Long.BYTES ? ByteBuffer.wrap(context).getLong() : 0;
     }
 
-    /** By what who reads recognises the answer. */
+    /** Returns the ID that matches a read response to its request. */
     long readId() {
         if (entries.size() != 1 || entries.getFirst().data().length != Long.BYTES) {
             throw new IllegalArgumentException("a read of an etcd without its number");

@@ -3,8 +3,8 @@ package dev.quoin.consensus.raft.peer;
 import java.util.Arrays;
 
 /**
- * Reads the fields of an encoded protobuf message in place, with those within others. Throws
- * {@link IllegalArgumentException} where the bytes are no message.
+ * Reads the fields of a protobuf message in place, including nested messages. Throws {@link IllegalArgumentException}
+ * if the bytes are malformed.
  */
 final class FieldReader {
     private static final int VARINT = 0;
@@ -30,7 +30,7 @@ final class FieldReader {
         this.end = to;
     }
 
-    /** Goes to the next field; false at the end. */
+    /** Advances to the next field. Returns false at the end. */
     boolean next() {
         if (position == end) {
             return false;
@@ -70,12 +70,12 @@ final class FieldReader {
         return number != 0;
     }
 
-    /** A copy of the field's bytes. */
+    /** Returns a copy of the field's bytes. */
     byte[] data() {
         return Arrays.copyOfRange(bytes, from, to);
     }
 
-    /** The message that the field is. */
+    /** Returns a reader for the field as a nested message. */
     FieldReader message() {
         return new FieldReader(bytes, from, to);
     }

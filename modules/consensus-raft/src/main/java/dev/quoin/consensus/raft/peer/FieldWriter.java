@@ -2,7 +2,7 @@ package dev.quoin.consensus.raft.peer;
 
 import java.util.List;
 
-/** Writes the fields of a protobuf message. What is zero or empty is left out, as a reader takes it for that. */
+/** Writes the fields of a protobuf message. Zero and empty values are omitted because they are the defaults. */
 final class FieldWriter {
     private static final int VARINT = 0;
     private static final int LENGTH = 2;
@@ -15,7 +15,7 @@ final class FieldWriter {
         }
     }
 
-    /** Also where it is zero. */
+    /** Writes a number even if it is 0. */
     void always(int field, long value) {
         out.varint((long) field << 3 | VARINT);
         out.varint(value);
@@ -32,7 +32,7 @@ final class FieldWriter {
         }
     }
 
-    /** Begins a message within this one; its fields follow, and take so many bytes. */
+    /** Starts a nested message of the given size, whose fields must follow. */
     void begin(int field, long size) {
         out.varint((long) field << 3 | LENGTH);
         out.varint(size);
@@ -42,7 +42,7 @@ final class FieldWriter {
         return out.parts();
     }
 
-    /** All of it in one piece. */
+    /** Returns the message as a single array. */
     byte[] whole() {
         List<byte[]> parts = out.parts();
         if (parts.size() == 1) {

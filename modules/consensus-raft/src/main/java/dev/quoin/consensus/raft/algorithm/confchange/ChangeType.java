@@ -1,14 +1,14 @@
 package dev.quoin.consensus.raft.algorithm.confchange;
 
-/** What happens to one member. The codes are etcd's. */
+/** The kind of change to one member. The codes match etcd's. */
 public enum ChangeType {
-    /** Becomes a voter, new or from being a learner. */
+    /** Adds a voter or promotes a learner. */
     ADD_NODE(0, "ConfChangeAddNode", 'v'),
-    /** Leaves. */
+    /** Removes the member. */
     REMOVE_NODE(1, "ConfChangeRemoveNode", 'r'),
-    /** Stays what it is; only the context is news. */
+    /** Keeps the member's role; only the context carries new information. */
     UPDATE_NODE(2, "ConfChangeUpdateNode", 'u'),
-    /** Becomes a learner, new or from being a voter. */
+    /** Adds a learner or demotes a voter. */
     ADD_LEARNER_NODE(3, "ConfChangeAddLearnerNode", 'l');
 
     private final int code;
@@ -21,15 +21,15 @@ public enum ChangeType {
         this.letter = letter;
     }
 
-    /** The stable number that stands for this in an entry. */
+    /** Returns the stable code used in the encoded form. */
     public int code() {
         return code;
     }
 
     /**
-     * What a number stands for.
+     * Returns the constant for a code.
      *
-     * @throws ConfChangeException naming a number that stands for nothing
+     * @throws ConfChangeException if the code is unknown
      */
     public static ChangeType ofCode(long code) {
         for (ChangeType type : values()) {
@@ -40,12 +40,12 @@ public enum ChangeType {
         throw new ConfChangeException("unexpected conf type " + code);
     }
 
-    /** The letter before the id in etcd's short form, such as {@code v1 l2}. */
+    /** Returns the letter before the id in etcd's short form, such as {@code v1 l2}. */
     public char letter() {
         return letter;
     }
 
-    /** etcd's name for it. */
+    /** Returns etcd's name for it. */
     @Override
     public String toString() {
         return label;

@@ -6,28 +6,29 @@ import dev.quoin.consensus.raft.algorithm.tracker.ProgressTracker;
 import java.util.List;
 
 /**
- * Computes what comes of a change, without putting it in force. Every method throws {@link ConfChangeException} for a
- * change that the configuration in force does not allow.
+ * Computes the result of a configuration change without activating it. Every method throws {@link ConfChangeException}
+ * if the active configuration does not allow the change.
  */
 public final class Changer {
     private final ProgressTracker tracker;
     private final long lastIndex;
 
-    /** From the configuration in force, for a log that ends at an index. */
     public Changer(ProgressTracker tracker, long lastIndex) {
         this.tracker = tracker;
         this.lastIndex = lastIndex;
     }
 
     /**
-     * What a change leads to.
+     * The result of a change.
      *
-     * @param config the configuration
-     * @param progress of its members: kept for who stays, new for who comes
+     * @param config the new configuration
+     * @param progress the progress of its members: retained for existing members, fresh for added ones
      */
     public record Result(ConfState config, ProgressMap progress) {}
 
-    /** What a proposed change leads to, in whichever way it asks for. */
+    /**
+     * Computes the result of a simple change, or of entering or leaving a joint configuration, as the change specifies.
+     */
     public Result change(ConfChange change) {
         if (change.leavesJoint()) {
             return leaveJoint();
@@ -35,7 +36,7 @@ public final class Changer {
         return change.entersJoint() ? enterJoint(change.autoLeave(), change.changes()) : simple(change.changes());
     }
 
-    /** Splits the voters, and changes the incoming ones. */
+    /** Enters a joint configuration and applies the changes to the incoming voters (Raft thesis, section 4.3). */
     public Result enterJoint(boolean autoLeave, List<SingleChange> changes) {
         ConfigDraft draft = draft();
         refuseIf(tracker.config().isJoint(), "config is already joint");
@@ -45,7 +46,7 @@ public final class Changer {
         return draft.finish();
     }
 
-    /** The incoming voters decide alone from now on. */
+    /** Leaves the joint configuration, so that only the incoming voters form quorums. */
     public Result leaveJoint() {
         ConfigDraft draft = draft();
         refuseIf(!tracker.config().isJoint(), "can't leave a non-joint config");
@@ -53,7 +54,10 @@ public final class Changer {
         return draft.finish();
     }
 
-    /** Changes that together touch at most one voter, so that any old and any new majority overlap. */
+    /**
+     * Applies changes that affect at most one voter, so that every old majority overlaps every new one (Raft thesis,
+     * section 4.1).
+     */
     public Result simple(List<SingleChange> changes) {
         ConfigDraft draft = draft();
         refuseIf(tracker.config().isJoint(), "can't apply simple config change in joint config");

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
  * A change of the membership. It takes effect when it is applied, not when it is proposed or appended.
  *
  * @param transition whether it goes through a joint configuration
- * @param changes what happens to whom; empty to leave a joint configuration
+ * @param changes the changes to individual members; empty to leave a joint configuration
  * @param context opaque; handed to the state machine with the change
  */
 public record ConfChange(Transition transition, List<SingleChange> changes, byte[] context) {
@@ -19,37 +19,37 @@ public record ConfChange(Transition transition, List<SingleChange> changes, byte
         changes = List.copyOf(changes);
     }
 
-    /** These changes, through a joint configuration if there is more than one. */
+    /** Creates a change, which uses a joint configuration if it has more than one element. */
     public static ConfChange of(SingleChange... changes) {
         return new ConfChange(Transition.AUTO, List.of(changes), NO_CONTEXT);
     }
 
-    /** The end of a joint configuration. */
+    /** Creates the change that leaves a joint configuration. */
     public static ConfChange leave() {
         return new ConfChange(Transition.AUTO, List.of(), NO_CONTEXT);
     }
 
-    /** Whether this leaves a joint configuration. */
+    /** Returns true if this leaves a joint configuration. */
     public boolean leavesJoint() {
         return transition == Transition.AUTO && changes.isEmpty();
     }
 
-    /** Whether this enters a joint configuration. */
+    /** Returns true if this enters a joint configuration. */
     public boolean entersJoint() {
         return transition != Transition.AUTO || changes.size() > 1;
     }
 
-    /** Whether the joint configuration it enters is left by the leader itself. */
+    /** Returns true if this enters a joint configuration that the leader leaves automatically. */
     public boolean autoLeave() {
         return entersJoint() && transition != Transition.JOINT_EXPLICIT;
     }
 
-    /** In etcd's short form, such as {@code v1 r2}. */
+    /** Returns etcd's short form, such as {@code v1 r2}. */
     public String shortForm() {
         return changes.stream().map(SingleChange::toString).collect(Collectors.joining(" "));
     }
 
-    /** In the form of etcd's log lines. */
+    /** Formats the change as etcd logs it. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("transition:").append(transition);

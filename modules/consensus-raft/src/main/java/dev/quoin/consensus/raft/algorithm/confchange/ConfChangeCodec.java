@@ -6,15 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The data of entries that change the membership, byte for byte as etcd writes them, so that a log can be read by
- * etcd's users and tools. The older form ({@link EntryType#CONF_CHANGE}) holds one change; the newer one any number.
+ * Encodes and decodes membership change entries, byte for byte as etcd writes them, so that a log can be read by etcd's
+ * users and tools. The older form ({@link EntryType#CONF_CHANGE}) holds one change; the newer one any number.
  */
 public final class ConfChangeCodec {
     private ConfChangeCodec() {}
 
     /**
-     * A proposal in the newer form. Leaving a joint configuration takes no data, so that no size limit can stand in its
-     * way.
+     * Creates a proposal in the newer form. Leaving a joint configuration needs no data, so no size limit can block it.
      */
     public static Entry proposal(ConfChange change) {
         byte[] data = change.leavesJoint() && change.context().length == 0 ? Entry.NO_DATA : encode(change);
@@ -22,9 +21,9 @@ public final class ConfChangeCodec {
     }
 
     /**
-     * A proposal in the older form, as etcd makes it for every change of one member.
+     * Creates a proposal in the older form, which etcd uses for single-member changes.
      *
-     * @param id by which the proposer recognises it
+     * @param id the ID by which the proposer recognizes the entry
      */
     public static Entry singleProposal(long id, SingleChange change, byte[] context) {
         ProtoWriter out = new ProtoWriter();
@@ -39,7 +38,7 @@ public final class ConfChangeCodec {
     }
 
     /**
-     * The change in an entry of either form.
+     * Decodes an entry of either form.
      *
      * @throws ConfChangeException if the data is damaged
      */
@@ -51,7 +50,7 @@ public final class ConfChangeCodec {
         };
     }
 
-    /** The id in an entry of the older form; 0 if there is none. */
+    /** Returns the proposal ID of an entry in the older form, or 0 if it has none. */
     public static long proposalId(Entry entry) {
         ProtoReader in = new ProtoReader(entry.data());
         long id = 0;

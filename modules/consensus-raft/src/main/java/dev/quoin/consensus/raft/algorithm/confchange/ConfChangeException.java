@@ -1,13 +1,12 @@
 package dev.quoin.consensus.raft.algorithm.confchange;
 
 /**
- * A change that cannot be read, or that does not lead from the configuration in force to a valid one. Nothing has
- * changed.
+ * Thrown if a change cannot be decoded or would produce an invalid configuration. The active configuration is
+ * unchanged.
  */
 public final class ConfChangeException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    /** With what is wrong. */
     public ConfChangeException(String message) {
         super(message);
     }

@@ -6,7 +6,7 @@ import dev.quoin.consensus.raft.algorithm.tracker.Progress;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressMap;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressTracker;
 
-/** A configuration in the making. Works on copies, so that a change that turns out invalid leaves no trace. */
+/** A configuration under construction. It modifies copies, so an invalid change has no effect. */
 final class ConfigDraft {
     private final ProgressTracker tracker;
     private final long lastIndex;
@@ -33,13 +33,13 @@ final class ConfigDraft {
         return voters;
     }
 
-    /** From here on changes concern the incoming voters only. */
+    /** Enters the joint state. Later changes affect only the incoming voters. */
     void splitVoters(boolean leaveByItself) {
         outgoing = voters;
         autoLeave = leaveByItself;
     }
 
-    /** The incoming voters decide alone; who is nothing any more is forgotten. */
+    /** Leaves the joint state and drops the progress of members that are neither voters nor learners. */
     void joinVoters() {
         for (long id : learnersNext.toArray()) {
             learners = learners.with(id);
@@ -100,7 +100,8 @@ final class ConfigDraft {
         remove(id);
         progress.put(id, known);
         if (outgoing.contains(id)) {
-            // Nobody is voter and learner at once: an outgoing voter becomes one when the joint configuration is left.
+            // A member is never both voter and learner: an outgoing voter is demoted when the joint configuration is
+            // left.
             learnersNext = learnersNext.with(id);
         } else {
             known.setLearner(true);
@@ -117,7 +118,10 @@ final class ConfigDraft {
         }
     }
 
-    /** Probed from the end of the log: most likely it has no log at all, and its first answer tells. */
+    /**
+     * Creates progress that probes from the end of the log. The new member's log is probably empty, which its first
+     * response reveals.
+     */
     private Progress newMember(boolean learner) {
         return tracker.newMember(Math.max(lastIndex, 1), learner);
     }

@@ -6,7 +6,7 @@ import dev.quoin.consensus.raft.algorithm.tracker.Progress;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressMap;
 import org.jspecify.annotations.Nullable;
 
-/** What holds for every configuration and the progress of its members. */
+/** Checks the invariants of a configuration and its progress map. */
 final class Invariants {
     private Invariants() {}
 

@@ -2,9 +2,7 @@ package dev.quoin.consensus.raft.algorithm.confchange;
 
 import java.util.Arrays;
 
-/**
- * Reads the protobuf fields that membership changes consist of, and skips none silently: other wire types are damage.
- */
+/** Reads the protobuf fields of membership changes. Unexpected wire types are reported as corruption, not skipped. */
 final class ProtoReader {
     private final byte[] data;
     private int position;

@@ -6,20 +6,17 @@ import dev.quoin.consensus.raft.algorithm.tracker.ProgressTracker;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Brings a configuration in force that was stored, by the changes that could have led to it, so that it is checked like
- * any other.
- */
+/** Rebuilds a stored configuration by replaying changes that produce it, so that it passes the usual validation. */
 public final class Restore {
     private Restore() {}
 
     /**
-     * Puts a configuration in force on a tracker that has nobody in it.
+     * Activates a configuration on an empty tracker.
      *
-     * @throws ConfChangeException if it is not a valid one
+     * @throws ConfChangeException if the configuration is invalid
      */
     public static void into(ProgressTracker tracker, ConfState config, long lastIndex) {
-        // The outgoing voters first; they are the whole configuration for a moment.
+        // Add the outgoing voters first; they temporarily form the whole configuration.
         for (long id : config.votersOutgoing().toArray()) {
             simple(tracker, lastIndex, new SingleChange(ChangeType.ADD_NODE, id));
         }
@@ -34,8 +31,8 @@ public final class Restore {
     }
 
     /**
-     * All outgoing voters leave, and whoever is in the configuration comes; next learners are held back, being outgoing
-     * voters.
+     * Returns changes that remove all outgoing voters and add the new members. Next learners stay pending because they
+     * are outgoing voters.
      */
     private static List<SingleChange> incoming(ConfState config) {
         List<SingleChange> changes = new ArrayList<>();

@@ -1,13 +1,13 @@
 package dev.quoin.consensus.raft.algorithm.confchange;
 
 /**
- * What happens to one member.
+ * A change to one member.
  *
- * @param type what
- * @param nodeId to whom; 0 for nobody, which is how a state machine makes a change ineffective
+ * @param type the kind of change
+ * @param nodeId the member ID; a state machine sets it to 0 to make the change a no-op
  */
 public record SingleChange(ChangeType type, long nodeId) {
-    /** In etcd's short form, such as {@code v1}. */
+    /** Returns etcd's short form, such as {@code v1}. */
     @Override
     public String toString() {
         return type.letter() + Long.toUnsignedString(nodeId);

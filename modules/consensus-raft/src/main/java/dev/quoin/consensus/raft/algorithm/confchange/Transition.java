@@ -1,12 +1,12 @@
 package dev.quoin.consensus.raft.algorithm.confchange;
 
-/** Whether a change goes through a joint configuration, and how that ends. The codes are etcd's. */
+/** Specifies whether a change uses a joint configuration and how that is left. The codes match etcd's. */
 public enum Transition {
-    /** At once if it is a single change; else as {@link #JOINT_IMPLICIT}. */
+    /** Applies a single change directly, and several changes as {@link #JOINT_IMPLICIT}. */
     AUTO(0, "ConfChangeTransitionAuto"),
-    /** Through a joint configuration, which the leader leaves by itself. */
+    /** Uses a joint configuration that the leader leaves automatically. */
     JOINT_IMPLICIT(1, "ConfChangeTransitionJointImplicit"),
-    /** Through a joint configuration, which is left by another change without content. */
+    /** Uses a joint configuration that a later empty change leaves. */
     JOINT_EXPLICIT(2, "ConfChangeTransitionJointExplicit");
 
     private final int code;
@@ -17,15 +17,15 @@ public enum Transition {
         this.label = label;
     }
 
-    /** The stable number that stands for this in an entry. */
+    /** Returns the stable code used in the encoded form. */
     public int code() {
         return code;
     }
 
     /**
-     * What a number stands for.
+     * Returns the constant for a code.
      *
-     * @throws ConfChangeException naming a number that stands for nothing
+     * @throws ConfChangeException if the code is unknown
      */
     public static Transition ofCode(long code) {
         for (Transition transition : values()) {
@@ -36,7 +36,7 @@ public enum Transition {
         throw new ConfChangeException("unknown transition " + code);
     }
 
-    /** etcd's name for it. */
+    /** Returns etcd's name for it. */
     @Override
     public String toString() {
         return label;

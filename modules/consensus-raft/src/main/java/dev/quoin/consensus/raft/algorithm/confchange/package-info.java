@@ -1,4 +1,4 @@
-/** Changes of the membership: what is asked for, how it is encoded, and what configuration comes of it. */
+/** Membership changes: their representation, their encoding, and the configurations that they produce. */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm.confchange;
 

@@ -5,8 +5,8 @@ import dev.quoin.consensus.raft.algorithm.trace.Trace;
 import java.util.List;
 
 /**
- * How far the log is applied: which entries have been handed out for that, and which have been reported as applied.
- * Limits what is in between, so that a state machine that lags does not fill memory.
+ * Tracks which entries were delivered to the state machine and which it has applied. Limits the size of the entries in
+ * between, so that a slow state machine cannot exhaust memory.
  */
 public final class Applying {
     private final RaftLog log;
@@ -25,32 +25,32 @@ public final class Applying {
         this.maxBytes = maxBytes;
     }
 
-    /** The highest index that the state machine has applied. */
+    /** Returns the highest index that the state machine has applied. */
     public long applied() {
         return applied;
     }
 
-    /** The highest index that the state machine has been given. */
+    /** Returns the highest index delivered to the state machine. */
     public long handedOut() {
         return handedOut;
     }
 
-    /** The limit on what has been given and is not yet applied. */
+    /** Returns the size limit on entries delivered but not yet applied. */
     public long maxBytes() {
         return maxBytes;
     }
 
     /**
-     * Whether there is something to hand out.
+     * Returns true if entries are ready to be applied.
      *
      * @param unstableToo whether entries may be applied that storage does not hold yet
      */
     public boolean hasNext(boolean unstableToo) {
-        // A snapshot comes first, and is applied by installing it.
+        // A pending snapshot must be installed before any entry is applied.
         return !paused && !log.hasPendingSnapshot() && handedOut < end(unstableToo);
     }
 
-    /** Committed entries that have not been handed out, within the limit. */
+    /** Returns the committed entries that have not been delivered yet, up to the size limit. */
     public List<Entry> next(boolean unstableToo) {
         if (!hasNext(unstableToo)) {
             return List.of();
@@ -68,18 +68,18 @@ public final class Applying {
         paused = bytes >= maxBytes;
     }
 
-    /** Entries have been handed out. */
+    /** Records that entries were delivered to the state machine. */
     public void accept(List<Entry> entries, boolean unstableToo) {
         handedOut = entries.getLast().index();
         bytes += Entry.encodedSize(entries);
-        // What was given ends before what could be given only if the limit cut it short.
+        // If deliverable entries remain, the size limit truncated this batch.
         paused = bytes >= maxBytes || handedOut < end(unstableToo);
     }
 
     /**
-     * The state machine holds everything up to an index.
+     * Records the state machine's applied index.
      *
-     * @param size of the entries that were reported with it
+     * @param size the encoded size of the newly applied entries
      */
     public void appliedTo(long index, long size) {
         if (index > log.committed() || index < applied) {

@@ -4,18 +4,17 @@ import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.trace.Trace;
 import java.util.List;
 
-/** Where two logs part. */
+/** Finds the point at which this log and another diverge. */
 public final class Conflicts {
     private final RaftLog log;
     private final Trace trace;
 
-    /** Between a log and others. */
     public Conflicts(RaftLog log, Trace trace) {
         this.log = log;
         this.trace = trace;
     }
 
-    /** How many of these entries, from the front, are in the log already. */
+    /** Returns the number of leading entries that the log already contains. */
     public int commonPrefix(List<Entry> entries) {
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
@@ -32,9 +31,9 @@ public final class Conflicts {
     }
 
     /**
-     * The highest index, not above a given one, at which the log may equal another of which one entry's term is known.
-     * Terms never fall within a log, so all entries of higher terms can be skipped at once. The answer's own term is
-     * not known if it has been cut off.
+     * Returns the highest index, at most {@code index}, at which this log can match another log that has {@code term}
+     * at that index. Terms never decrease within a log, so all entries with higher terms are skipped. The term at the
+     * result is unknown if that entry was compacted.
      */
     public long lastPossibleMatch(long index, long term) {
         long candidate = index;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
 
-/** A view of a part of an array whose cells, once in a view, are never written again. */
+/** A view of an array range. An element is never overwritten once a view includes it. */
 final class EntrySlice extends AbstractList<Entry> implements RandomAccess {
     private final Entry[] array;
     private final int from;
@@ -34,9 +34,7 @@ final class EntrySlice extends AbstractList<Entry> implements RandomAccess {
         return new EntrySlice(array, from + start, from + end);
     }
 
-    /**
-     * As many entries from the front as stay within a limit on their encoded size, but at least one, if there is one.
-     */
+    /** Returns the longest prefix within a limit on the encoded size, but at least one entry of a non-empty list. */
     static List<Entry> limit(List<Entry> entries, long maxBytes) {
         long size = 0;
         for (int i = 0; i < entries.size(); i++) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A log in memory, for tests and simulations: forgets everything with the process. Safe for use by several threads. */
+/** A thread-safe in-memory log for tests and simulations. Nothing is persisted. */
 public final class MemoryStorage implements Storage {
     private final List<Entry> entries = new ArrayList<>();
     private HardState hardState = HardState.EMPTY;
@@ -61,14 +61,12 @@ public final class MemoryStorage implements Storage {
         return snapshot;
     }
 
-    /** Remembers a hard state. */
+    /** Stores the hard state. */
     public synchronized void setHardState(HardState state) {
         hardState = state;
     }
 
-    /**
-     * Appends entries, dropping what is at their indexes and beyond. Those that have been cut off already are left out.
-     */
+    /** Appends entries, replacing any at or after their indexes. Skips entries that are already compacted. */
     public synchronized void append(List<Entry> added) {
         for (Entry entry : added) {
             if (entry.index() <= cutIndex) {
@@ -85,7 +83,7 @@ public final class MemoryStorage implements Storage {
     }
 
     /**
-     * Replaces everything by a snapshot.
+     * Replaces the log with a snapshot.
      *
      * @throws IllegalArgumentException if it is not newer than the last one
      */
@@ -99,7 +97,7 @@ public final class MemoryStorage implements Storage {
         cutTerm = replacement.term();
     }
 
-    /** Makes a snapshot of the log up to an index, to be given to followers. */
+    /** Creates a snapshot at an index, for sending to followers. */
     public synchronized void createSnapshot(long index, ConfState confState, byte[] data) {
         if (index <= snapshot.index()) {
             throw new IllegalArgumentException("requested index is older than the existing snapshot");
@@ -107,7 +105,7 @@ public final class MemoryStorage implements Storage {
         snapshot = new Snapshot(index, term(index), confState, data);
     }
 
-    /** Cuts the log off up to and including an index. */
+    /** Discards the entries up to and including an index. */
     public synchronized void compact(long upTo) {
         if (upTo <= cutIndex || upTo > lastIndex()) {
             throw new IllegalArgumentException(

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's log: what storage holds, what it does not hold yet, and up to where it is committed. What is applied of it
- * is {@link Applying}'s.
+ * A member's log: the stable entries in storage, the unstable tail, and the commit index. {@link Applying} tracks the
+ * applied index.
  */
 public final class RaftLog {
     private final Storage storage;
@@ -17,7 +17,7 @@ public final class RaftLog {
     private final Applying applying;
     private long committed;
 
-    /** As storage has it; committed and applied up to its last snapshot. */
+    /** Creates a log over storage, with the commit and applied indexes at its last snapshot. */
     public RaftLog(Storage storage, Trace trace, long maxApplyingBytes) {
         this.storage = storage;
         this.trace = trace;
@@ -26,28 +26,28 @@ public final class RaftLog {
         this.applying = new Applying(this, trace, committed, maxApplyingBytes);
     }
 
-    /** How far it has been applied, and handed out for that. */
+    /** Returns the tracker of delivered and applied entries. */
     public Applying applying() {
         return applying;
     }
 
-    /** The highest index known to be committed. */
+    /** Returns the highest index known to be committed. */
     public long committed() {
         return committed;
     }
 
-    /** The index of the first entry that can be read. */
+    /** Returns the index of the first entry that can be read. */
     public long firstIndex() {
         Snapshot pending = unstable.snapshot();
         return pending != null ? pending.index() + 1 : storage.firstIndex();
     }
 
-    /** The index of the last entry. */
+    /** Returns the index of the last entry. */
     public long lastIndex() {
         return unstable.lastIndex();
     }
 
-    /** The term of the last entry. */
+    /** Returns the term of the last entry. */
     public long lastTerm() {
         long term = term(lastIndex());
         if (term == Storage.UNKNOWN_TERM) {
@@ -56,12 +56,12 @@ public final class RaftLog {
         return term;
     }
 
-    /** The highest index that storage is known to hold for good. */
+    /** Returns the highest index known to be durable. */
     public long stableIndex() {
         return unstable.offset() - 1;
     }
 
-    /** The term of an entry, or of the one before the first; {@link Storage#UNKNOWN_TERM} outside of that. */
+    /** Returns the term of an entry, or of the one before the first; {@link Storage#UNKNOWN_TERM} outside of that. */
     public long term(long index) {
         long term = unstable.term(index);
         if (term != Storage.UNKNOWN_TERM) {
@@ -71,18 +71,21 @@ public final class RaftLog {
         return inStorage ? storage.term(index) : Storage.UNKNOWN_TERM;
     }
 
-    /** Whether the entry at an index is known and of that term. */
+    /** Returns true if the entry at an index is known and of that term. */
     public boolean matches(long index, long term) {
         return term(index) == term;
     }
 
-    /** Whether a log that ends like this holds at least as much as this one, in the sense of elections. */
+    /**
+     * Returns true if a log with this last index and term is at least as up to date as this one (Raft thesis, section
+     * 3.6.1).
+     */
     public boolean isUpToDate(long theirLastIndex, long theirLastTerm) {
         long ours = lastTerm();
         return theirLastTerm > ours || (theirLastTerm == ours && theirLastIndex >= lastIndex());
     }
 
-    /** Adds entries, in the place of whatever uncommitted ones are at their indexes and beyond. */
+    /** Appends entries, replacing any uncommitted ones at or after their indexes. */
     public void append(List<Entry> entries) {
         if (entries.isEmpty()) {
             return;
@@ -94,7 +97,7 @@ public final class RaftLog {
         unstable.truncateAndAppend(entries);
     }
 
-    /** The commit index rises; it never falls. */
+    /** Raises the commit index. It never decreases. */
     public void commitTo(long index) {
         if (index <= committed) {
             return;
@@ -107,10 +110,7 @@ public final class RaftLog {
         committed = index;
     }
 
-    /**
-     * Commits up to an index that a quorum holds, if the entry there is of the leader's own term. Returns whether that
-     * is news.
-     */
+    /** Commits up to an index if the entry there has the given term. Returns true if the commit index advanced. */
     public boolean maybeCommit(long index, long term) {
         if (index > committed && matches(index, term)) {
             commitTo(index);
@@ -119,7 +119,7 @@ public final class RaftLog {
         return false;
     }
 
-    /** The log is replaced by a snapshot. */
+    /** Replaces the log with a snapshot. */
     public void restore(Snapshot snapshot) {
         trace.info(
                 "log [%s] starts to restore snapshot [index: %d, term: %d]", this, snapshot.index(), snapshot.term());
@@ -127,63 +127,66 @@ public final class RaftLog {
         unstable.restore(snapshot);
     }
 
-    /** A snapshot for a follower, or null if none can be had just now. */
+    /** Returns a snapshot for a follower, or null if none is available now. */
     public @Nullable Snapshot snapshot() {
         Snapshot pending = unstable.snapshot();
         return pending != null ? pending : storage.snapshot();
     }
 
-    /** Whether a snapshot waits to be installed, or is being installed. */
+    /** Returns true if a snapshot waits to be installed, or is being installed. */
     public boolean hasPendingSnapshot() {
         return unstable.snapshot() != null;
     }
 
-    /** The snapshot that waits to be installed and has not been handed out, or null. */
+    /** Returns the snapshot that waits to be installed and has not been handed out, or null. */
     public @Nullable Snapshot nextSnapshot() {
         return unstable.nextSnapshot();
     }
 
-    /** Whether entries wait to be written. */
+    /** Returns true if entries wait to be written. */
     public boolean hasNextEntries() {
         return unstable.hasNextEntries();
     }
 
-    /** Entries that wait to be written and have not been handed out. */
+    /** Returns the entries that have not been passed to storage yet. */
     public List<Entry> nextEntries() {
         return unstable.nextEntries();
     }
 
-    /** Whether entries wait to be written, or are being written. */
+    /** Returns true if entries wait to be written, or are being written. */
     public boolean hasUnstableEntries() {
         return unstable.size() > 0;
     }
 
-    /** Everything that waited to be written has been handed out. */
+    /** Marks all unstable entries and the snapshot as being written. */
     public void acceptUnstable() {
         unstable.acceptInProgress();
     }
 
-    /** Storage holds the entries up to this one, and nothing is about to overwrite them. */
+    /**
+     * Marks the entries up to this index and term as durable. The caller must ensure that no write in progress can
+     * overwrite them.
+     */
     public void stableTo(long index, long term) {
         unstable.stableTo(index, term);
     }
 
-    /** Storage holds the snapshot at an index. */
+    /** Marks the snapshot at an index as durable. */
     public void stableSnapshotTo(long index) {
         unstable.stableSnapshotTo(index);
     }
 
     /**
-     * Entries from an index to the end, within a limit; none beyond the end or while they are being loaded; null if the
-     * first has been cut off.
+     * Returns the entries from an index on, up to a size limit. The result is empty if the index is past the end or the
+     * entries are being loaded, and null if the first entry was compacted.
      */
     public @Nullable List<Entry> entriesFrom(long index, long maxBytes) {
         return index > lastIndex() ? List.of() : slice(index, lastIndex() + 1, maxBytes);
     }
 
     /**
-     * Entries from one index up to, not including, another, within a limit but at least one; none while they are being
-     * loaded; null if the first has been cut off.
+     * Returns the entries in {@code [from, to)}, up to a size limit but at least one. The result is empty while they
+     * are being loaded, and null if the first entry was compacted.
      */
     public @Nullable List<Entry> slice(long from, long to, long maxBytes) {
         if (from > to || to > lastIndex() + 1) {

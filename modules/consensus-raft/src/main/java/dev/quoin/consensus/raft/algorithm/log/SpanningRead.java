@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A read that begins in storage and may go on in the unstable part of the log. */
+/** Reads a range that starts in storage and may continue in the unstable tail. */
 final class SpanningRead {
     private SpanningRead() {}
 

@@ -8,42 +8,41 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable part of a member's log, as the algorithm reads it. Called from the thread that runs the member, while the
- * log thread appends and cuts: implementations are safe for that, and the calls are cheap and do not wait for the disk.
+ * The algorithm's read view of the durable log. The member's thread calls it while the log thread appends and compacts,
+ * so implementations must be thread-safe. Calls must be cheap and must not wait for the disk.
  *
- * <p>What was written last is read back soon: whatever is applied is read here once it is stable, and so is what
- * followers still lack. So implementations keep the end of the log in memory, and hand out the very entries that were
- * appended.
+ * <p>Recent entries are read back soon, to apply them and to send them to followers. Implementations therefore cache
+ * the tail of the log and return the same entry objects that were appended.
  *
- * <p>A write becomes visible here at the latest when its {@code StorageAppended} is delivered; until then the member
- * answers from memory.
+ * <p>A write must be visible here by the time its {@code StorageAppended} is delivered. Until then the member reads it
+ * from memory.
  */
 public interface Storage {
-    /** What {@link #term} answers for an index that it does not know. */
+    /** The result of {@link #term} for an unknown index. */
     long UNKNOWN_TERM = -1;
 
-    /** The hard state as of the last stop; {@link HardState#EMPTY} for a new member. Called once. */
+    /** Returns the hard state as of the last stop; {@link HardState#EMPTY} for a new member. Called once. */
     HardState initialHardState();
 
-    /** The configuration as of the applied index the member is started with. Called once. */
+    /** Returns the configuration as of the applied index the member is started with. Called once. */
     ConfState initialConfState();
 
-    /** The lowest index that {@link #entries} can give; one more than the last snapshot's. */
+    /** Returns the lowest index that {@link #entries} can return: the last snapshot's index plus 1. */
     long firstIndex();
 
-    /** The highest index in the log; {@code firstIndex() - 1} when it is empty. */
+    /** Returns the highest index in the log; {@code firstIndex() - 1} when it is empty. */
     long lastIndex();
 
     /**
-     * The term of an entry from {@code firstIndex() - 1} to {@code lastIndex()}, or {@link #UNKNOWN_TERM} outside.
-     * Never costs a disk access.
+     * Returns the term of an entry from {@code firstIndex() - 1} to {@code lastIndex()}, or {@link #UNKNOWN_TERM}
+     * outside. Never accesses the disk.
      */
     long term(long index);
 
     /**
-     * Entries from one index up to, not including, another.
+     * Returns the entries in {@code [from, to)}.
      *
-     * @param maxBytes limit on their encoded size together; the first one is returned in any case
+     * @param maxBytes limit on their total encoded size; the first one is returned in any case
      * @return entries in order and without gaps; neither the list nor the entries change afterwards. Null if the first
      *     one has been compacted. Empty if it must be read from disk first: the owner of the storage then calls
      *     {@code RaftNode.entriesLoaded} when a second attempt will succeed
@@ -51,15 +50,15 @@ public interface Storage {
     @Nullable
     List<Entry> entries(long from, long to, long maxBytes);
 
-    /** Returns true if an entry from one index up to, not including, another is a membership change. */
+    /** Returns true if an entry in {@code [from, to)} is a membership change. */
     default boolean hasConfChange(long from, long to) {
         List<Entry> found = entries(from, to, Long.MAX_VALUE);
         return found == null || found.stream().anyMatch(entry -> entry.type().changesMembership());
     }
 
     /**
-     * A snapshot to send to a follower, at least as new as {@code firstIndex() - 1}, or null if none can be had just
-     * now.
+     * Returns a snapshot for a follower with an index of at least {@code firstIndex() - 1}, or null if none is
+     * available now.
      */
     @Nullable
     Snapshot snapshot();

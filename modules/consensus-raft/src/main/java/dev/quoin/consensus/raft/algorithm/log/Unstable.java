@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of the log that storage is not yet known to hold: first waiting to be handed out, then in progress until it
- * is reported stable. It may begin before the end of what storage holds; then storage holds entries that are to be
+ * The tail of the log that is not yet known to be durable. An entry first waits to be passed to storage, and is then in
+ * progress until it is reported stable. The tail may overlap the stored log, in which case the stored entries will be
  * overwritten.
  *
- * <p>Entries handed out are views of the array here. So a cell is written once only: what is overwritten goes into a
- * new array.
+ * <p>Other threads hold views of the array, so each element is written only once. Replacing entries allocates a new
+ * array.
  */
 final class Unstable {
     private static final Entry[] NONE = new Entry[0];
@@ -33,12 +33,12 @@ final class Unstable {
         this.trace = trace;
     }
 
-    /** The index of the first entry here; one beyond the end of the log if there is none. */
+    /** Returns the index of the first unstable entry, or the last index plus 1 if there is none. */
     long offset() {
         return offset;
     }
 
-    /** The index of the first entry that has not been handed out yet. */
+    /** Returns the index of the first entry that has not been handed out yet. */
     long offsetInProgress() {
         return offsetInProgress;
     }
@@ -51,13 +51,13 @@ final class Unstable {
         return offset + size - 1;
     }
 
-    /** The snapshot that replaces the log, waiting or in progress. */
+    /** Returns the snapshot that is waiting or being installed, or null. */
     @Nullable
     Snapshot snapshot() {
         return snapshot;
     }
 
-    /** The term of an entry or of the snapshot, or {@link Storage#UNKNOWN_TERM}. */
+    /** Returns the term of an entry or of the snapshot, or {@link Storage#UNKNOWN_TERM}. */
     long term(long index) {
         if (index >= offset && index <= lastIndex()) {
             return array[start + (int) (index - offset)].term();
@@ -70,18 +70,18 @@ final class Unstable {
         return offsetInProgress <= lastIndex();
     }
 
-    /** Entries that have not been handed out. */
+    /** Returns the entries that have not been passed to storage yet. */
     List<Entry> nextEntries() {
         return hasNextEntries() ? slice(offsetInProgress, lastIndex() + 1) : List.of();
     }
 
-    /** The snapshot, if it has not been handed out. */
+    /** Returns the snapshot unless it was already passed to storage. */
     @Nullable
     Snapshot nextSnapshot() {
         return snapshotInProgress ? null : snapshot;
     }
 
-    /** All of it has been handed out. */
+    /** Marks all unstable entries and the snapshot as being written. */
     void acceptInProgress() {
         if (size > 0) {
             offsetInProgress = lastIndex() + 1;
@@ -90,8 +90,8 @@ final class Unstable {
     }
 
     /**
-     * Storage holds the entries up to one with this index and term. To be called only if no write is in progress that
-     * could still overwrite them.
+     * Marks the entries up to this index and term as durable. The caller must ensure that no write in progress can
+     * overwrite them.
      */
     void stableTo(long index, long term) {
         long ours = term(index);
@@ -115,7 +115,8 @@ final class Unstable {
         offset = index + 1;
         offsetInProgress = Math.max(offsetInProgress, offset);
         if (size == 0) {
-            // Lets go of entries that may be large. Clearing the cells would change views that are still in use.
+            // Release the entries, which may be large. Clearing the elements instead would change views that are still
+            // in use.
             array = NONE;
             start = 0;
         }
@@ -129,7 +130,7 @@ final class Unstable {
         }
     }
 
-    /** The log is replaced by a snapshot. */
+    /** Replaces the log with a snapshot. */
     void restore(Snapshot replacement) {
         offset = replacement.index() + 1;
         offsetInProgress = offset;
@@ -140,7 +141,7 @@ final class Unstable {
         snapshotInProgress = false;
     }
 
-    /** Adds entries, in the place of whatever is at their indexes and beyond. */
+    /** Appends entries, replacing any at or after their indexes. */
     void truncateAndAppend(List<Entry> entries) {
         long first = entries.getFirst().index();
         if (first == offset + size) {
@@ -159,7 +160,7 @@ final class Unstable {
         }
     }
 
-    /** A new array that begins with a part of another. */
+    /** Replaces the array with a copy of a range of {@code source}. */
     private void begin(Entry[] source, int from, int count) {
         array = Arrays.copyOfRange(source, from, from + count);
         start = 0;
@@ -178,7 +179,7 @@ final class Unstable {
         }
     }
 
-    /** Entries from one index up to, not including, another. All must be here. */
+    /** Returns the entries in {@code [from, to)}, all of which must be unstable. */
     List<Entry> slice(long from, long to) {
         if (from > to) {
             throw trace.fatal("invalid unstable.slice %d > %d", from, to);

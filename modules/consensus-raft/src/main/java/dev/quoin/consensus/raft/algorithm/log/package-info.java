@@ -1,6 +1,6 @@
 /**
- * One member's log: its stable part behind {@link dev.quoin.consensus.raft.algorithm.log.Storage}, its unstable tail,
- * and how far it is committed and applied.
+ * One member's log: its stable part in {@link dev.quoin.consensus.raft.algorithm.log.Storage}, its unstable tail, and
+ * its commit and applied indexes.
  */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm.log;

@@ -3,21 +3,21 @@ package dev.quoin.consensus.raft.algorithm.message;
 import java.util.List;
 
 /**
- * The leader's entries that follow a point in its log.
+ * Replicates entries from the leader to a follower (AppendEntries).
  *
  * @param from the leader
- * @param to a follower
- * @param term the leader's
- * @param prevIndex the point that they follow
- * @param prevTerm the term of the entry there
- * @param commit the leader's commit index, which may lie beyond the entries
- * @param entries in order and without gaps; empty to probe, or to tell of the commit index
- * @param quiet whether the leader learns nothing from an answer unless it is a refusal, so that none is given
+ * @param to the follower
+ * @param term the leader's term
+ * @param prevIndex the index that precedes the entries
+ * @param prevTerm the term of the entry at {@code prevIndex}
+ * @param commit the leader's commit index, which may be higher than the last entry's index
+ * @param entries consecutive entries; empty for a probe or a commit index update
+ * @param quiet whether the follower responds only to reject the append
  */
 public record Append(
         long from, long to, long term, long prevIndex, long prevTerm, long commit, List<Entry> entries, boolean quiet)
         implements PeerMessage {
-    /** One that is answered. */
+    /** Creates an append that requires a response. */
     public Append(long from, long to, long term, long prevIndex, long prevTerm, long commit, List<Entry> entries) {
         this(from, to, term, prevIndex, prevTerm, commit, entries, false);
     }
@@ -27,7 +27,7 @@ public record Append(
         return MessageType.APPEND;
     }
 
-    /** The index of the last entry, or the point before, if there are none. */
+    /** Returns the index of the last entry, or {@code prevIndex} if there are no entries. */
     public long lastIndex() {
         return prevIndex + entries.size();
     }

@@ -1,20 +1,20 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * A follower's answer to {@link Append} or {@link InstallSnapshot}, to be sent only once everything up to the index is
- * durable.
+ * A follower's response to {@link Append} or {@link InstallSnapshot}. It must not be sent until the log is durable up
+ * to the index.
  *
  * @param from the follower
  * @param to the leader
- * @param term the follower's
- * @param index accepted: the follower's log equals the leader's up to here. Rejected: the point that did not match
- * @param reject whether the point before the entries did not match
- * @param hintIndex rejected: where the logs may match at most
- * @param hintTerm rejected: the follower's term at the hint, or 0 if it does not know
+ * @param term the follower's term
+ * @param index if accepted, the index up to which the logs match; if rejected, the index that did not match
+ * @param reject whether the append's previous index and term did not match
+ * @param hintIndex if rejected, the highest index at which the logs can match
+ * @param hintTerm if rejected, the follower's term at the hint, or 0 if unknown
  */
 public record AppendResponse(long from, long to, long term, long index, boolean reject, long hintIndex, long hintTerm)
         implements PeerMessage {
-    /** Agrees up to an index. */
+    /** Creates a response that acknowledges the log up to an index. */
     public static AppendResponse accepted(long from, long to, long term, long index) {
         return new AppendResponse(from, to, term, index, false, 0, 0);
     }

@@ -10,35 +10,38 @@ import org.jspecify.annotations.Nullable;
  *
  * @param voters the (incoming) voters
  * @param votersOutgoing the voters of the configuration being left; empty unless joint
- * @param learners those that only follow; never a voter on either side
+ * @param learners the non-voting members; disjoint from both voter sets
  * @param learnersNext outgoing voters that become learners when the joint configuration is left
- * @param autoLeave whether the leader leaves the joint configuration by itself as soon as it may
+ * @param autoLeave whether the leader leaves the joint configuration automatically
  */
 public record ConfState(IdSet voters, IdSet votersOutgoing, IdSet learners, IdSet learnersNext, boolean autoLeave) {
-    /** Nobody. */
+    /** The configuration without members. */
     public static final ConfState EMPTY = new ConfState(IdSet.EMPTY, IdSet.EMPTY, IdSet.EMPTY, IdSet.EMPTY, false);
 
-    /** These voters and nobody else. */
+    /** Creates a configuration that has only these voters. */
     public static ConfState ofVoters(long... voters) {
         return new ConfState(IdSet.of(voters), IdSet.EMPTY, IdSet.EMPTY, IdSet.EMPTY, false);
     }
 
-    /** Whether a joint change is under way. */
+    /** Returns true if a joint change is under way. */
     public boolean isJoint() {
         return !votersOutgoing.isEmpty();
     }
 
-    /** Voters of either side. */
+    /** Returns the union of the incoming and outgoing voters. */
     public IdSet allVoters() {
         return voters.union(votersOutgoing);
     }
 
-    /** Whether somebody takes part, in whatever way. Next learners are outgoing voters. */
+    /** Returns true if the ID is a voter or learner. Next learners are included as outgoing voters. */
     public boolean contains(long id) {
         return voters.contains(id) || learners.contains(id) || votersOutgoing.contains(id);
     }
 
-    /** By hand, as the hash is: the JDK makes a record's own at its first use, which costs a starting member 15 ms. */
+    /**
+     * Compares all components. This and {@code hashCode} are explicit because bootstrapping the generated methods adds
+     * 15 ms to startup.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof ConfState that
@@ -54,7 +57,10 @@ public record ConfState(IdSet voters, IdSet votersOutgoing, IdSet learners, IdSe
         return Objects.hash(voters, votersOutgoing, learners, learnersNext, autoLeave);
     }
 
-    /** In the form {@code voters=(1 2)&&(2 3) learners=(4) learners_next=(3) autoleave}; what is empty is left out. */
+    /**
+     * Formats the configuration as {@code voters=(1 2)&&(2 3) learners=(4) learners_next=(3) autoleave}; empty sets are
+     * omitted.
+     */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("voters=").append(voters);

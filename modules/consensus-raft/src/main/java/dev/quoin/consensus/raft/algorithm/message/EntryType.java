@@ -1,8 +1,8 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
-/** What an entry's data is. The codes are etcd's, on disk and between members. */
+/** The kind of data in an entry. The codes match etcd's, on disk and on the wire. */
 public enum EntryType {
-    /** A command for the state machine; without data, what a new leader begins its term with. */
+    /** A state machine command. A new leader starts its term with an empty one. */
     NORMAL(0, "EntryNormal"),
     /** A change of one member, in etcd's older encoding. */
     CONF_CHANGE(1, "EntryConfChange"),
@@ -17,15 +17,15 @@ public enum EntryType {
         this.label = label;
     }
 
-    /** The stable number that stands for this type in bytes. */
+    /** Returns the stable code used in the encoded form. */
     public int code() {
         return code;
     }
 
     /**
-     * The type that a number stands for.
+     * Returns the type for a code.
      *
-     * @throws IllegalArgumentException naming a number that stands for none
+     * @throws IllegalArgumentException if the code is unknown
      */
     public static EntryType ofCode(int code) {
         return switch (code) {
@@ -36,12 +36,12 @@ public enum EntryType {
         };
     }
 
-    /** Whether entries of this type change the membership. */
+    /** Returns true if entries of this type change the membership. */
     public boolean changesMembership() {
         return this != NORMAL;
     }
 
-    /** etcd's name for it. */
+    /** Returns etcd's name for it. */
     @Override
     public String toString() {
         return label;

@@ -1,12 +1,12 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * A follower heard its leader.
+ * A follower's response to a heartbeat.
  *
  * @param from the follower
  * @param to the leader
- * @param term the follower's
- * @param readContext from the heartbeat
+ * @param term the follower's term
+ * @param readContext the heartbeat's read context
  */
 public record HeartbeatResponse(long from, long to, long term, long readContext) implements PeerMessage {
     @Override

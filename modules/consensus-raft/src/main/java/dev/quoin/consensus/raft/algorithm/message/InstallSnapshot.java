@@ -1,13 +1,13 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * Replaces the state of a follower for which the leader's log no longer reaches back far enough. Whoever carries it
- * reports to the leader how that went ({@code RaftNode.reportSnapshot}).
+ * Replaces the state of a follower that needs entries the leader has compacted. The sender must report the result
+ * through {@code RaftNode.reportSnapshot}.
  *
  * @param from the leader
  * @param to the follower
- * @param term the leader's
- * @param snapshot what to install
+ * @param term the leader's term
+ * @param snapshot the snapshot to install
  */
 public record InstallSnapshot(long from, long to, long term, Snapshot snapshot) implements PeerMessage {
     @Override

@@ -1,19 +1,19 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * Something that a member is told: by another member ({@link PeerMessage}), or by its own log or apply thread
+ * An input to a member, from another member ({@link PeerMessage}), or from its own log or apply thread
  * ({@link StorageResponse}).
  */
 public sealed interface Message permits PeerMessage, StorageResponse {
-    /** The sender's id. */
+    /** Returns the sender's ID. */
     long from();
 
-    /** The id of the member it is for. */
+    /** Returns the recipient's ID. */
     long to();
 
-    /** The sender's term when it was sent, or 0 where terms do not matter. */
+    /** Returns the sender's term at the time of sending, or 0 if the message is independent of terms. */
     long term();
 
-    /** Its kind. */
+    /** Returns the message type. */
     MessageType type();
 }

@@ -50,12 +50,12 @@ public enum MessageType {
         this.label = label;
     }
 
-    /** The stable number that stands for this kind between members. */
+    /** Returns the stable code used in the encoded form. */
     public int code() {
         return code;
     }
 
-    /** etcd's name for it. */
+    /** Returns etcd's name for it. */
     @Override
     public String toString() {
         return label;

@@ -1,7 +1,7 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * A message that may travel between members, and the only kind that a transport may hand to a member. May be lost,
+ * A message that may travel between members, and the only kind that a transport may deliver to a member. May be lost,
  * delayed, repeated or reordered.
  */
 public sealed interface PeerMessage extends Message
@@ -17,7 +17,7 @@ public sealed interface PeerMessage extends Message
                 TimeoutNow,
                 ReadIndex,
                 ReadIndexResponse {
-    /** Whether it answers something, so that it means nothing when its sender is not a member. */
+    /** Returns true for a response. Responses from non-members are ignored. */
     default boolean isResponse() {
         return false;
     }

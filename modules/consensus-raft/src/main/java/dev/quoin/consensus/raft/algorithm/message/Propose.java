@@ -3,10 +3,9 @@ package dev.quoin.consensus.raft.algorithm.message;
 import java.util.List;
 
 /**
- * Asks the leader to append entries, which carry neither term nor index yet. A follower passes it on to the leader it
- * knows.
+ * Asks the leader to append entries, which carry neither term nor index yet. A follower forwards it to its leader.
  *
- * @param from who proposes
+ * @param from the proposing member
  * @param to the leader
  * @param entries at least one
  */

@@ -1,17 +1,17 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * Asks the leader for an index such that a read on a state applied up to there is linearizable. A follower passes it on
- * to the leader it knows.
+ * Asks the leader for the index that must be applied before a read is linearizable. A follower forwards it to its
+ * leader.
  *
- * @param from who reads
+ * @param from the reading member
  * @param to the leader
- * @param requestId chosen by who reads, never twice, not even by a later life of the same member
- * @param followedTerm the term in which who reads followed the leader when it asked, or 0; it confirms the leader as an
- *     echoed heartbeat does
+ * @param requestId an ID that the reading member never reuses, even after a restart
+ * @param followedTerm the term in which the reading member followed the leader when it sent the request, or 0; it
+ *     confirms the leader like a heartbeat response
  */
 public record ReadIndex(long from, long to, long requestId, long followedTerm) implements PeerMessage {
-    /** One that confirms nothing. */
+    /** Creates a request that does not confirm the leader. */
     public ReadIndex(long from, long to, long requestId) {
         this(from, to, requestId, 0);
     }

@@ -1,13 +1,13 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * The leader's answer to {@link ReadIndex}.
+ * The leader's response to {@link ReadIndex}.
  *
  * @param from the leader
- * @param to who reads
- * @param term the leader's
- * @param index up to which the reader must have applied
- * @param requestId from the request
+ * @param to the reading member
+ * @param term the leader's term
+ * @param index the index that must be applied before the read
+ * @param requestId the ID of the request
  */
 public record ReadIndexResponse(long from, long to, long term, long index, long requestId) implements PeerMessage {
     @Override

@@ -1,18 +1,18 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * Stands for everything up to an index.
+ * Describes a snapshot of the state up to an index.
  *
- * @param index the last entry that it includes; 0 for no snapshot
- * @param term of that entry
+ * @param index the last included index; 0 for no snapshot
+ * @param term the term of that entry
  * @param confState the configuration as of that entry
- * @param data opaque; the bulk of a state machine travels outside the algorithm, and this names it at most
+ * @param data opaque; at most a reference to the state machine's data, which is transferred outside the algorithm
  */
 public record Snapshot(long index, long term, ConfState confState, byte[] data) {
     /** No snapshot. */
     public static final Snapshot EMPTY = new Snapshot(0, 0, ConfState.EMPTY, Entry.NO_DATA);
 
-    /** Whether this is no snapshot. */
+    /** Returns true if this value represents no snapshot. */
     public boolean isEmpty() {
         return index == 0;
     }

@@ -3,12 +3,12 @@ package dev.quoin.consensus.raft.algorithm.message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log thread has made durable a {@link StorageAppend} and all before it.
+ * Reports that a {@link StorageAppend} and all earlier ones are durable.
  *
  * @param to the member
- * @param term its term when the work was handed out: entries are taken for stable only if that is still its term,
- *     because in another term a later piece of work may be about to overwrite them
- * @param index the last entry that was unstable then, or 0 for none
+ * @param term the member's term when it issued the request. Entries are marked stable only if the term is unchanged,
+ *     because a later request may otherwise be about to overwrite them
+ * @param index the last unstable index at that time, or 0 for none
  * @param entryTerm the term of that entry
  * @param snapshot the snapshot that was installed, if any
  */

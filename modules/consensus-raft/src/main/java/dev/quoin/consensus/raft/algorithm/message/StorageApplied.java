@@ -3,10 +3,10 @@ package dev.quoin.consensus.raft.algorithm.message;
 import java.util.List;
 
 /**
- * The apply thread has applied a {@link StorageApply}.
+ * Reports that the apply thread has applied a {@link StorageApply}.
  *
  * @param to the member
- * @param entries what was applied; at least one
+ * @param entries the applied entries; at least one
  */
 public record StorageApplied(long to, List<Entry> entries) implements StorageResponse {
     @Override

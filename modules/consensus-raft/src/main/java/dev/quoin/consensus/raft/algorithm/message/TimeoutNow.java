@@ -1,11 +1,11 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * The leader hands over: campaign at once.
+ * Tells the target of a leadership transfer to campaign immediately.
  *
  * @param from the leader
- * @param to who shall lead
- * @param term the leader's
+ * @param to the transfer target
+ * @param term the leader's term
  */
 public record TimeoutNow(long from, long to, long term) implements PeerMessage {
     @Override

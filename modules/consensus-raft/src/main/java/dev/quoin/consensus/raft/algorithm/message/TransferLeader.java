@@ -1,11 +1,11 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * Asks the leader to hand over. A follower passes it on to the leader it knows.
+ * Asks the leader to transfer leadership. A follower forwards it to its leader.
  *
- * @param from who shall lead, as etcd has it: not who asks
+ * @param from the transfer target, not the requester, as in etcd
  * @param to the leader
- * @param term the term of the member that passed it on, or 0
+ * @param term the term of the forwarding member, or 0
  */
 public record TransferLeader(long from, long to, long term) implements PeerMessage {
     @Override

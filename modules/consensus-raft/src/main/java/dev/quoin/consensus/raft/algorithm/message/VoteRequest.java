@@ -1,15 +1,15 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * A candidate asks for a vote; after a pre-vote only once its term, its own vote and its log are durable.
+ * Requests a vote or pre-vote. A vote request is sent only after the candidate's term, vote and log are durable.
  *
  * @param from the candidate
  * @param to a voter
- * @param term the term it campaigns for; before the vote proper, one that nobody has begun yet
- * @param preVote whether it only asks if it would be granted
- * @param lastIndex the end of its log
- * @param lastTerm the term there
- * @param transfer whether the leader itself asked for this, so that its lease does not stand in the way
+ * @param term the term of the election; for a pre-vote, a term that has not started yet
+ * @param preVote whether this is a pre-vote
+ * @param lastIndex the candidate's last log index
+ * @param lastTerm the term of that entry
+ * @param transfer whether the leader requested this election, in which case voters ignore its lease
  */
 public record VoteRequest(
         long from, long to, long term, boolean preVote, long lastIndex, long lastTerm, boolean transfer)

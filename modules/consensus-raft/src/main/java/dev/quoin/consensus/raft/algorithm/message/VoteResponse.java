@@ -1,8 +1,8 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * A voter's answer, to be sent only once the vote is durable. A refusal says what the voter knows to be committed: the
- * candidate may be held up by a membership change of which it does not know that it is committed.
+ * A voter's response, which must not be sent until the vote is durable. A rejection carries the voter's commit index,
+ * because the candidate may be blocked by a membership change that it does not know to be committed.
  *
  * @param from the voter
  * @param to the candidate
@@ -14,7 +14,7 @@ package dev.quoin.consensus.raft.algorithm.message;
  */
 public record VoteResponse(long from, long to, long term, boolean preVote, boolean reject, long commit, long commitTerm)
         implements PeerMessage {
-    /** A vote for the candidate. */
+    /** Creates a response that grants the vote. */
     public static VoteResponse granted(long from, long to, long term, boolean preVote) {
         return new VoteResponse(from, to, term, preVote, false, 0, 0);
     }

@@ -1,6 +1,6 @@
 /**
- * What members say to each other and to their own log and apply threads: plain immutable values. Entries and their data
- * are shared by reference and never copied, so nobody may change an array or list that was handed over.
+ * Immutable messages between members, and between a member and its log and apply threads. Entries and their data are
+ * shared by reference, so arrays and lists must not be modified after they are passed in.
  */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm.message;

@@ -1,11 +1,11 @@
 package dev.quoin.consensus.raft.algorithm.quorum;
 
-/** Looks up how far each voter has acknowledged something. */
+/** Looks up the index that each voter has acknowledged. */
 @FunctionalInterface
 public interface AckedIndexer {
-    /** What {@link #ackedIndex} answers for a voter that has not been heard of. */
+    /** The result of {@link #ackedIndex} for a voter that has not responded. */
     long UNKNOWN = -1;
 
-    /** The highest index that a voter has acknowledged, or {@link #UNKNOWN}. */
+    /** Returns the highest index that a voter has acknowledged, or {@link #UNKNOWN}. */
     long ackedIndex(long voter);
 }

@@ -1,18 +1,18 @@
 package dev.quoin.consensus.raft.algorithm.quorum;
 
-/** Looks up what each voter has said. */
+/** Looks up each voter's ballot. */
 @FunctionalInterface
 public interface Ballots {
-    /** What a voter has said so far. */
+    /** Returns a voter's current ballot. */
     Ballot of(long voter);
 
-    /** One voter's word. */
+    /** The response of one voter. */
     enum Ballot {
-        /** For it. */
+        /** The vote was granted. */
         GRANTED,
-        /** Against it. */
+        /** The vote was rejected. */
         REJECTED,
-        /** Nothing yet. */
+        /** The voter has not responded. */
         MISSING
     }
 }

@@ -3,8 +3,8 @@ package dev.quoin.consensus.raft.algorithm.quorum;
 import java.util.Arrays;
 
 /**
- * An immutable set of member ids. Ids are 64 unsigned bits, and that is how they are ordered. Sets are as small as
- * clusters are, so a linear scan of a plain array beats hashing, and nothing is boxed.
+ * An immutable set of member IDs, ordered as unsigned 64-bit integers. Clusters are small, so scanning an array is
+ * faster than hashing and avoids boxing.
  */
 public final class IdSet {
     /** No members. */
@@ -16,7 +16,7 @@ public final class IdSet {
         this.ids = ids;
     }
 
-    /** The given ids, in any order; one given twice is in the set once. */
+    /** Creates a set from IDs in any order, ignoring duplicates. */
     public static IdSet of(long... ids) {
         IdSet set = EMPTY;
         for (long id : ids) {
@@ -25,27 +25,27 @@ public final class IdSet {
         return set;
     }
 
-    /** How many ids there are. */
+    /** Returns the number of IDs. */
     public int size() {
         return ids.length;
     }
 
-    /** Whether there are none. */
+    /** Returns true if the set is empty. */
     public boolean isEmpty() {
         return ids.length == 0;
     }
 
-    /** The id at a position in ascending order. */
+    /** Returns the id at a position in ascending order. */
     public long get(int position) {
         return ids[position];
     }
 
-    /** Whether an id is in the set. */
+    /** Returns true if an id is in the set. */
     public boolean contains(long id) {
         return indexOf(id) >= 0;
     }
 
-    /** The position of an id in ascending order, or -1. */
+    /** Returns the position of an id in ascending order, or -1. */
     public int indexOf(long id) {
         for (int i = 0; i < ids.length; i++) {
             if (ids[i] == id) {
@@ -55,7 +55,7 @@ public final class IdSet {
         return -1;
     }
 
-    /** This set and one more id. */
+    /** Returns a set that also contains the ID. */
     public IdSet with(long id) {
         if (contains(id)) {
             return this;
@@ -71,7 +71,7 @@ public final class IdSet {
         return new IdSet(grown);
     }
 
-    /** This set without one id. */
+    /** Returns a set without the ID. */
     public IdSet without(long id) {
         if (!contains(id)) {
             return this;
@@ -80,7 +80,7 @@ public final class IdSet {
         return rest.length == 0 ? EMPTY : new IdSet(rest);
     }
 
-    /** What is in this set, the other, or both. */
+    /** Returns the union of both sets. */
     public IdSet union(IdSet other) {
         IdSet all = this;
         for (long id : other.ids) {
@@ -89,12 +89,12 @@ public final class IdSet {
         return all;
     }
 
-    /** How many ids are in exactly one of the two sets. */
+    /** Returns the number of IDs that are in exactly one of the two sets. */
     public int differences(IdSet other) {
         return 2 * union(other).size() - size() - other.size();
     }
 
-    /** A copy, in ascending order. */
+    /** Returns a copy of the IDs in ascending order. */
     public long[] toArray() {
         return ids.clone();
     }
@@ -109,7 +109,7 @@ public final class IdSet {
         return Arrays.hashCode(ids);
     }
 
-    /** In the form {@code (1 2 a)}: ascending, hexadecimal. */
+    /** Formats the set as {@code (1 2 a)}: ascending, hexadecimal. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("(");

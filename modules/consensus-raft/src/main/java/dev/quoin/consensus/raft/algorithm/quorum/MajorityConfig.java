@@ -1,28 +1,28 @@
 package dev.quoin.consensus.raft.algorithm.quorum;
 
 /**
- * Voters that decide by simple majority. Computing a committed index uses a buffer of the object, so one thread at a
- * time.
+ * A set of voters that decides by simple majority. Not thread-safe, because computing the committed index reuses a
+ * buffer.
  */
 public final class MajorityConfig {
-    /** What an empty configuration has committed: everything, so that it does not weigh in a joint one. */
+    /** The committed index of an empty configuration. It is the maximum, so it never limits a joint configuration. */
     public static final long EVERYTHING = Long.MAX_VALUE;
 
     private final IdSet voters;
     private final long[] sorted;
 
-    /** With these voters; none is allowed. */
+    /** Creates a configuration. The voter set may be empty. */
     public MajorityConfig(IdSet voters) {
         this.voters = voters;
         this.sorted = new long[voters.size()];
     }
 
-    /** Who votes. */
+    /** Returns the voters. */
     public IdSet voters() {
         return voters;
     }
 
-    /** The highest index that a majority has acknowledged; {@link #EVERYTHING} without voters. */
+    /** Returns the highest index that a majority has acknowledged; {@link #EVERYTHING} without voters. */
     public long committedIndex(AckedIndexer acks) {
         int count = sorted.length;
         if (count == 0) {
@@ -31,11 +31,11 @@ public final class MajorityConfig {
         for (int i = 0; i < count; i++) {
             insert(i, Math.max(acks.ackedIndex(voters.get(i)), 0));
         }
-        // In ascending order, this one and all after it are a majority.
+        // In ascending order, this element and those after it form a majority.
         return sorted[count - majority()];
     }
 
-    /** How a vote stands; won without voters. */
+    /** Returns the result of a vote. A configuration without voters always wins. */
     public VoteResult voteResult(Ballots ballots) {
         if (voters.isEmpty()) {
             return VoteResult.WON;
@@ -59,7 +59,7 @@ public final class MajorityConfig {
         return voters.size() / 2 + 1;
     }
 
-    /** One step of an insertion sort, which for as many values as a cluster has voters nothing beats. */
+    /** Performs one step of an insertion sort, which is the fastest sort for so few values. */
     private void insert(int filled, long value) {
         int at = filled;
         while (at > 0 && sorted[at - 1] > value) {

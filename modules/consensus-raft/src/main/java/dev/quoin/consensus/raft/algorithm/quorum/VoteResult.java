@@ -1,12 +1,12 @@
 package dev.quoin.consensus.raft.algorithm.quorum;
 
-/** How a vote stands. */
+/** The current result of a vote. */
 public enum VoteResult {
-    /** Votes that are still missing decide. */
+    /** The result depends on outstanding votes. */
     PENDING("VotePending"),
     /** A majority cannot be reached any more. */
     LOST("VoteLost"),
-    /** A majority is for it. */
+    /** A majority has granted its vote. */
     WON("VoteWon");
 
     private final String label;
@@ -15,7 +15,7 @@ public enum VoteResult {
         this.label = label;
     }
 
-    /** etcd's name for it. */
+    /** Returns etcd's name for it. */
     @Override
     public String toString() {
         return label;

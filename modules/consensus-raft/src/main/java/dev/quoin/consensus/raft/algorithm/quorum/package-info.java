@@ -1,4 +1,4 @@
-/** Majorities, single and joint: which index a configuration has committed, and how a vote in it ends. */
+/** Quorum calculations for simple and joint configurations: committed indexes and vote results. */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm.quorum;
 

@@ -3,7 +3,7 @@ package dev.quoin.consensus.raft.algorithm.read;
 import dev.quoin.consensus.raft.algorithm.quorum.AckedIndexer;
 import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
 
-/** Up to which read each member has confirmed its leader. */
+/** Tracks the latest read context that each member has acknowledged. */
 final class ReadAcks implements AckedIndexer {
     private IdSet members = IdSet.EMPTY;
     private long[] latest = new long[0];

@@ -1,9 +1,11 @@
 package dev.quoin.consensus.raft.algorithm.read;
 
-/** How a leader makes sure that it still leads before it answers a read. */
+/** The method by which a leader confirms its leadership before it serves a read. */
 public enum ReadOnlyOption {
-    /** By a round of heartbeats to a majority. */
+    /** Exchanges a round of heartbeats with a majority. */
     SAFE,
-    /** By trusting that nobody else can have been elected yet; wrong where clocks run at different speeds. */
+    /**
+     * Assumes that no other leader is elected during the lease. Unsafe if clocks drift (Raft thesis, section 6.4.1).
+     */
     LEASE_BASED
 }

@@ -7,13 +7,13 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * Reads that wait until a quorum has confirmed the leader, in the order in which they came. Reads are numbered, a
- * heartbeat carries the number of the latest, and its echo confirms all up to there; so any number of reads share a
- * round. Numbers are never used twice by a member, not in another term either, so that no late echo can confirm a read
- * that it knew nothing of.
+ * A FIFO queue of reads that wait for a quorum to confirm the leader. Reads are numbered. A heartbeat carries the
+ * latest number and its response confirms all reads up to that number, so any number of reads can share a round.
+ * Numbers are never reused, even across terms; otherwise a delayed response could confirm a read that began after it
+ * was sent.
  */
 public final class ReadQueue {
-    /** More reads than this are not taken; who asked asks again. */
+    /** The queue's capacity. Further reads are dropped, and their callers must retry. */
     public static final int MAX_WAITING = 1 << 16;
 
     private final Queue<Confirmed> waiting = new ArrayDeque<>();
@@ -23,12 +23,12 @@ public final class ReadQueue {
     /**
      * A read that a quorum has confirmed.
      *
-     * @param request who reads
-     * @param index the commit index when it asked
+     * @param request the read request
+     * @param index the commit index when the read was queued
      */
     public record Confirmed(ReadIndex request, long index) {}
 
-    /** A read that asks at a commit index. Returns false if too many wait. */
+    /** Queues a read at a commit index. Returns false if the queue is full. */
     public boolean add(ReadIndex request, long commit) {
         if (waiting.size() == MAX_WAITING) {
             return false;
@@ -37,17 +37,17 @@ public final class ReadQueue {
         return true;
     }
 
-    /** What a heartbeat has to carry for an echo to confirm all that wait; 0 if none does. */
+    /** Returns the heartbeat context that confirms all waiting reads, or 0 if there are none. */
     public long context() {
         return waiting.isEmpty() ? 0 : confirmed + waiting.size();
     }
 
-    /** A member has echoed a heartbeat's context. */
+    /** Records the context that a member echoed. */
     public void ack(long member, long context) {
         acks.record(member, context);
     }
 
-    /** Lets go all reads that a quorum has confirmed. */
+    /** Releases all reads that a quorum has confirmed. */
     public void release(JointConfig voters, Consumer<Confirmed> each) {
         long upTo = Math.min(voters.committedIndex(acks), confirmed + waiting.size());
         while (confirmed < upTo) {
@@ -56,7 +56,7 @@ public final class ReadQueue {
         }
     }
 
-    /** Another term: who waits asks again. */
+    /** Drops all waiting reads after a term change. Their callers must retry. */
     public void reset() {
         confirmed += waiting.size();
         waiting.clear();

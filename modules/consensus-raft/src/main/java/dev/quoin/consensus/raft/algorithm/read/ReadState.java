@@ -1,9 +1,9 @@
 package dev.quoin.consensus.raft.algorithm.read;
 
 /**
- * A read that may go on.
+ * A confirmed read.
  *
- * @param index up to which the state must be applied first
- * @param requestId which read it is
+ * @param index the index that must be applied before the read proceeds
+ * @param requestId the ID of the request
  */
 public record ReadState(long index, long requestId) {}

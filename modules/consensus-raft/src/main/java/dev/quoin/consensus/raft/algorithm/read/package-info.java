@@ -1,4 +1,4 @@
-/** Linearizable reads without writing to the log: which reads wait for which round of heartbeats. */
+/** Linearizable reads without log writes: tracks the heartbeat round that each read waits for. */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm.read;
 

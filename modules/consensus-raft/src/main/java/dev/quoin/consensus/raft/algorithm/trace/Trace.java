@@ -4,36 +4,35 @@ import dev.quoin.consensus.raft.algorithm.trace.Tracer.Level;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Formats log lines for a {@link Tracer}, and only those that it wants. */
+/** Formats log lines for a {@link Tracer}, skipping disabled levels. */
 public final class Trace {
     private final Tracer tracer;
 
-    /** For a tracer. */
     public Trace(Tracer tracer) {
         this.tracer = tracer;
     }
 
-    /** A line for who looks into something. */
+    /** Logs a diagnostic detail. */
     public void debug(String format, @Nullable Object... values) {
         line(Level.DEBUG, format, values);
     }
 
-    /** A change of state. */
+    /** Logs a state change. */
     public void info(String format, @Nullable Object... values) {
         line(Level.INFO, format, values);
     }
 
-    /** Something that should not happen often. */
+    /** Logs an unusual event. */
     public void warn(String format, @Nullable Object... values) {
         line(Level.WARN, format, values);
     }
 
-    /** Something that was refused. */
+    /** Logs a refused operation. */
     public void error(String format, @Nullable Object... values) {
         line(Level.ERROR, format, values);
     }
 
-    /** The member cannot go on. Returns what the caller throws. */
+    /** Logs an unrecoverable error and returns the exception for the caller to throw. */
     public InvariantViolation fatal(String format, @Nullable Object... values) {
         line(Level.FATAL, format, values);
         return new InvariantViolation(format(format, values));

@@ -1,11 +1,11 @@
 package dev.quoin.consensus.raft.algorithm.trace;
 
 /**
- * Where a member's log lines go. The algorithm names no logging framework; it formats a line only when {@link #enabled}
- * says that it is wanted, and traces nothing at all while replication runs undisturbed.
+ * Receives a member's log lines, which keeps the algorithm independent of logging frameworks. A line is formatted only
+ * if its level is {@link #enabled}. Steady-state replication logs nothing.
  */
 public interface Tracer {
-    /** Nobody listens. */
+    /** A tracer that discards all lines. */
     Tracer NONE = new Tracer() {
         @Override
         public boolean enabled(Level level) {
@@ -16,21 +16,24 @@ public interface Tracer {
         public void trace(Level level, String line) {}
     };
 
-    /** Whether lines of a level are wanted. */
+    /** Returns true if the level is enabled. */
     boolean enabled(Level level);
 
-    /** Takes one line, without line end, on the thread that called the member. Must not call it back. */
+    /**
+     * Receives one line, without a terminator, on the thread that called the member. Must not call back into the
+     * member.
+     */
     void trace(Level level, String line);
 
-    /** How much a line matters. */
+    /** The severity of a line. */
     enum Level {
-        /** Only for who looks into something. */
+        /** A diagnostic detail. */
         DEBUG,
         /** A change of state. */
         INFO,
-        /** Something that should not happen often. */
+        /** An unusual event. */
         WARN,
-        /** Something that was refused. */
+        /** A refused operation. */
         ERROR,
         /** The member cannot go on; an {@link InvariantViolation} follows. */
         FATAL

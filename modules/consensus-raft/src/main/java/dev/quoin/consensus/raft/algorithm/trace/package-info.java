@@ -1,4 +1,4 @@
-/** Log lines, and the end of a member that has found something impossible. */
+/** Logging and invariant violations. */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm.trace;
 

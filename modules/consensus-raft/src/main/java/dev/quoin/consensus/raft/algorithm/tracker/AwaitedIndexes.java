@@ -1,8 +1,8 @@
 package dev.quoin.consensus.raft.algorithm.tracker;
 
 /**
- * The indexes for whose commit somebody at a follower waits, in ascending order. Where there are too many the latest
- * are forgotten: they are told a little later.
+ * The indexes whose commit a follower's requests wait for, in ascending order. If the ring is full, new indexes are
+ * dropped, which only delays their commit notification.
  */
 final class AwaitedIndexes {
     private static final int MOST = 64;
@@ -17,7 +17,7 @@ final class AwaitedIndexes {
         }
     }
 
-    /** Forgets all up to an index. Returns the next one, or the greatest number when there is none. */
+    /** Discards the indexes up to the given one. Returns the next index, or {@code Long.MAX_VALUE} if there is none. */
     long firstAfter(long index) {
         while (size > 0 && ring[first] <= index) {
             first = (first + 1) % MOST;

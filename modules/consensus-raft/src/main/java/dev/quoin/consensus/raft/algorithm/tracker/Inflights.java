@@ -3,9 +3,8 @@ package dev.quoin.consensus.raft.algorithm.tracker;
 import java.util.Arrays;
 
 /**
- * The appends on their way to one follower, oldest first: the last index and the bytes of each, in a ring that grows as
- * needed up to the limit on messages. The byte limit may be exceeded by one message, which the follower would otherwise
- * never get.
+ * The unacknowledged appends to one follower, oldest first. A ring, which grows up to the message limit, holds the last
+ * index and size of each. One message may exceed the byte limit; otherwise a large entry could never be sent.
  */
 public final class Inflights {
     private final int maxMessages;
@@ -16,13 +15,12 @@ public final class Inflights {
     private int count;
     private long bytes;
 
-    /** With both limits. */
     public Inflights(int maxMessages, long maxBytes) {
         this.maxMessages = maxMessages;
         this.maxBytes = maxBytes;
     }
 
-    /** A copy for who only looks. */
+    /** Returns an independent copy for inspection. */
     public Inflights copy() {
         Inflights copy = new Inflights(maxMessages, maxBytes);
         copy.lastIndexes = lastIndexes.clone();
@@ -34,9 +32,9 @@ public final class Inflights {
     }
 
     /**
-     * One more is on its way. Last indexes only ever grow.
+     * Records a sent append. Last indexes must increase.
      *
-     * @throws IllegalStateException when full
+     * @throws IllegalStateException if the window is full
      */
     public void add(long lastIndex, long size) {
         if (full()) {
@@ -52,7 +50,7 @@ public final class Inflights {
         bytes += size;
     }
 
-    /** The follower has everything up to an index. */
+    /** Frees the appends acknowledged up to an index. */
     public void freeUpTo(long index) {
         while (count > 0 && lastIndexes[start] <= index) {
             bytes -= sizes[start];
@@ -61,17 +59,17 @@ public final class Inflights {
         }
     }
 
-    /** Whether nothing more may be sent. */
+    /** Returns true if the message or byte limit is reached. */
     public boolean full() {
         return count == maxMessages || bytes >= maxBytes;
     }
 
-    /** How many are on their way. */
+    /** Returns the number of in-flight appends. */
     public int count() {
         return count;
     }
 
-    /** None is on its way. */
+    /** Clears the window. */
     public void reset() {
         start = 0;
         count = 0;

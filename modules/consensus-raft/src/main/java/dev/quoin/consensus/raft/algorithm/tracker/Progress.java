@@ -1,6 +1,6 @@
 package dev.quoin.consensus.raft.algorithm.tracker;
 
-/** What a leader knows about one member. Only the leader's are meaningful; they start anew with each term. */
+/** The leader's replication state for one member. It is meaningful only on the leader and is reset in each term. */
 public final class Progress {
     private final Inflights inflights;
     private ProgressState state = ProgressState.PROBE;
@@ -13,7 +13,7 @@ public final class Progress {
     private boolean paused;
     private boolean learner;
 
-    /** Probing from an index, with nothing known to match. */
+    /** Creates progress in the probe state with a match index of 0. */
     public Progress(long next, Inflights inflights, boolean learner) {
         this.next = next;
         this.inflights = inflights;
@@ -34,69 +34,67 @@ public final class Progress {
         learner = other.learner;
     }
 
-    /** One that takes this one's place; what is on its way is shared. */
+    /** Returns a replacement that shares this object's in-flight window. */
     public Progress successor() {
         return new Progress(this, inflights);
     }
 
-    /** A copy for who only looks. */
+    /** Returns an independent copy for inspection. */
     public Progress copy() {
         return new Progress(this, inflights.copy());
     }
 
-    /** How it is treated. */
+    /** Returns the replication state. */
     public ProgressState state() {
         return state;
     }
 
-    /** The index up to which its log is known to equal the leader's. */
+    /** Returns the index up to which the member's log is known to match the leader's. */
     public long match() {
         return match;
     }
 
-    /** The index of the next entry to send; always beyond {@link #match}. */
+    /** Returns the index of the next entry to send, which is always greater than {@link #match}. */
     public long next() {
         return next;
     }
 
-    /** The index of the snapshot that is on its way, or 0. */
+    /** Returns the index of the snapshot in flight, or 0. */
     public long pendingSnapshot() {
         return pendingSnapshot;
     }
 
-    /** What is on its way. */
+    /** Returns the window of in-flight appends. */
     public Inflights inflights() {
         return inflights;
     }
 
-    /** Whether it has no vote. */
+    /** Returns true if the member is a learner. */
     public boolean isLearner() {
         return learner;
     }
 
-    /** It has, or has no, vote from now on. */
+    /** Sets whether the member is a learner. */
     public void setLearner(boolean isLearner) {
         learner = isLearner;
     }
 
-    /** Whether it has been heard of since the last check for a quorum. */
+    /** Returns true if the member has responded since the last quorum check. */
     public boolean isRecentActive() {
         return recentActive;
     }
 
-    /** It has, or has not, been heard of. */
+    /** Sets whether the member has responded since the last quorum check. */
     public void setRecentActive(boolean active) {
         recentActive = active;
     }
 
-    /** The leader's own: it has all of its log. */
+    /** Sets the leader's own match index to the end of its log. */
     public void matchOwnLog(long lastIndex) {
         match = lastIndex;
     }
 
-    /**
-     * Back to one append at a time: after a snapshot that succeeded behind it, otherwise behind what is known to match.
-     */
+    /** Switches to one append at a time, starting after a successfully sent snapshot or else after the match index. */
     public void becomeProbe() {
         long afterSnapshot = state == ProgressState.SNAPSHOT ? pendingSnapshot + 1 : 0;
         reset(ProgressState.PROBE);
@@ -104,13 +102,13 @@ public final class Progress {
         regressSentCommit();
     }
 
-    /** From now on appends are sent ahead. */
+    /** Switches to pipelined appends. */
     public void becomeReplicate() {
         reset(ProgressState.REPLICATE);
         next = match + 1;
     }
 
-    /** A snapshot is on its way. */
+    /** Records that a snapshot is in flight, which pauses appends. */
     public void becomeSnapshot(long index) {
         reset(ProgressState.SNAPSHOT);
         pendingSnapshot = index;
@@ -118,26 +116,28 @@ public final class Progress {
         sentCommit = index;
     }
 
-    /** The snapshot did not arrive: probing must not start behind it. */
+    /** Clears the pending snapshot after a failed transfer, so that probing does not start after its index. */
     public void snapshotFailed() {
         pendingSnapshot = 0;
     }
 
-    /** An append was sent. */
+    /** Records a sent append. */
     public void sentEntries(int entries, long bytes) {
         if (state == ProgressState.REPLICATE) {
             if (entries > 0) {
                 next += entries;
                 inflights.add(next - 1, bytes);
             }
-            // What fills the window also counts as a probe: the next one waits for a sign of life.
+            // An append that fills the window acts as a probe: the next one waits for a response.
             paused = inflights.full();
         } else if (entries > 0) {
             paused = true;
         }
     }
 
-    /** Whether telling this commit index now could move the follower's, and no message on its way does that already. */
+    /**
+     * Returns true if sending this commit index could advance the follower's, and no in-flight message already does so.
+     */
     public boolean canBumpCommit(long commit) {
         return commit > sentCommit && sentCommit < next - 1;
     }
@@ -152,7 +152,10 @@ public final class Progress {
         return sentCommit >= commit;
     }
 
-    /** Somebody at this member waits until an index is committed, which grows from call to call. */
+    /**
+     * Records that a request on this member waits for an index to be committed. Indexes must not decrease between
+     * calls.
+     */
     public void awaits(long index) {
         awaited.add(index);
     }
@@ -162,12 +165,12 @@ public final class Progress {
         return awaited.firstAfter(sentCommit) <= commit;
     }
 
-    /** A commit index was sent. */
+    /** Records the commit index sent to the member. */
     public void sentCommit(long commit) {
         sentCommit = commit;
     }
 
-    /** It has everything up to an index. Returns whether that is news. */
+    /** Records an acknowledgement up to an index. Returns true if the match index advanced. */
     public boolean maybeUpdate(long index) {
         if (index <= match) {
             return false;
@@ -179,10 +182,10 @@ public final class Progress {
     }
 
     /**
-     * It rejected an append that followed an index. Returns false for a stale rejection, which a delayed or repeated
-     * message brings.
+     * Lowers the next index after a rejected append. Returns false for a stale rejection from a delayed or duplicated
+     * message.
      *
-     * @param hint where its log may match at most
+     * @param hint the highest index at which the member's log can match
      */
     public boolean maybeDecreaseTo(long rejected, long hint) {
         if (state == ProgressState.REPLICATE) {
@@ -193,7 +196,7 @@ public final class Progress {
             regressSentCommit();
             return true;
         }
-        // Outside replication one append is sent at a time, so only a rejection of that very one is news.
+        // Outside the replicate state only one append is outstanding, so a rejection of any other is stale.
         if (next - 1 != rejected) {
             return false;
         }
@@ -203,17 +206,17 @@ public final class Progress {
         return true;
     }
 
-    /** Nothing more is sent until there is a sign of life. */
+    /** Pauses appends until the member responds. */
     public void pause() {
         paused = true;
     }
 
-    /** There was a sign of life. */
+    /** Resumes appends after a response. */
     public void resume() {
         paused = false;
     }
 
-    /** Whether nothing may be sent now. */
+    /** Returns true if no append may be sent now. */
     public boolean isPaused() {
         return state == ProgressState.SNAPSHOT || paused;
     }
@@ -229,7 +232,7 @@ public final class Progress {
         sentCommit = Math.min(sentCommit, next - 1);
     }
 
-    /** In etcd's form, such as {@code StateProbe match=0 next=11 learner paused inactive}. */
+    /** Returns etcd's format, such as {@code StateProbe match=0 next=11 learner paused inactive}. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(64);

@@ -6,29 +6,29 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of each member, in ascending order of ids. Plain arrays: few members, looked up with every message,
- * walked with every append.
+ * The progress of each member, in ascending ID order. Uses arrays because there are few members, and every message
+ * looks one up and every append iterates over them.
  */
 public final class ProgressMap {
     private IdSet ids = IdSet.EMPTY;
     private Progress[] values = new Progress[0];
 
-    /** How many members there are. */
+    /** Returns the number of members. */
     public int size() {
         return values.length;
     }
 
-    /** The id at a position. */
+    /** Returns the id at a position. */
     public long idAt(int position) {
         return ids.get(position);
     }
 
-    /** The progress at a position. */
+    /** Returns the progress at a position. */
     public Progress at(int position) {
         return values[position];
     }
 
-    /** A member's progress, or null if it is none. */
+    /** Returns a member's progress, or null if the ID is not a member. */
     public @Nullable Progress get(long id) {
         int position = ids.indexOf(id);
         return position < 0 ? null : values[position];
@@ -46,7 +46,7 @@ public final class ProgressMap {
         values[ids.indexOf(id)] = progress;
     }
 
-    /** Forgets a member. */
+    /** Removes a member. */
     public void remove(long id) {
         int at = ids.indexOf(id);
         if (at < 0) {
@@ -58,12 +58,12 @@ public final class ProgressMap {
         values = rest;
     }
 
-    /** One that takes this one's place when a change succeeds. */
+    /** Returns a map that replaces this one if a configuration change succeeds. */
     public ProgressMap successor() {
         return map(Progress::successor);
     }
 
-    /** A copy for who only looks. */
+    /** Returns an independent copy for inspection. */
     public ProgressMap copy() {
         return map(Progress::copy);
     }
@@ -75,7 +75,7 @@ public final class ProgressMap {
         return result;
     }
 
-    /** One line for each member. */
+    /** Returns one line per member. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

@@ -1,12 +1,12 @@
 package dev.quoin.consensus.raft.algorithm.tracker;
 
-/** How a leader treats a follower. */
+/** The mode in which the leader replicates to a follower. */
 public enum ProgressState {
-    /** Where the logs match is not known: one append at a time, until one is accepted. */
+    /** The match point is unknown. The leader sends one append at a time until one is accepted. */
     PROBE("StateProbe"),
-    /** The logs match: appends are sent ahead of their answers. */
+    /** The logs match. The leader pipelines appends without waiting for responses. */
     REPLICATE("StateReplicate"),
-    /** The log does not reach back far enough: a snapshot is on its way, and nothing else is sent. */
+    /** The follower needs compacted entries. A snapshot is in flight, and appends are paused. */
     SNAPSHOT("StateSnapshot");
 
     private final String label;
@@ -15,7 +15,7 @@ public enum ProgressState {
         this.label = label;
     }
 
-    /** etcd's name for it. */
+    /** Returns etcd's name for it. */
     @Override
     public String toString() {
         return label;

@@ -7,7 +7,7 @@ import dev.quoin.consensus.raft.algorithm.quorum.JointConfig;
 import dev.quoin.consensus.raft.algorithm.quorum.VoteResult;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration in force, and the progress and votes of its members. */
+/** The active configuration, and the progress and votes of its members. */
 public final class ProgressTracker implements AckedIndexer {
     private final int maxInflightMessages;
     private final long maxInflightBytes;
@@ -16,52 +16,55 @@ public final class ProgressTracker implements AckedIndexer {
     private JointConfig voters = JointConfig.of(config.voters(), config.votersOutgoing());
     private ProgressMap progress = new ProgressMap();
 
-    /** With nobody in it, and the limits for what is on its way to each follower. */
+    /** Creates an empty tracker with the given in-flight limits per follower. */
     public ProgressTracker(int maxInflightMessages, long maxInflightBytes) {
         this.maxInflightMessages = maxInflightMessages;
         this.maxInflightBytes = maxInflightBytes;
     }
 
-    /** Another configuration takes force. */
+    /** Activates a configuration. */
     public void switchTo(ConfState newConfig, ProgressMap newProgress) {
         config = newConfig;
         voters = JointConfig.of(newConfig.voters(), newConfig.votersOutgoing());
         progress = newProgress;
     }
 
-    /** The configuration in force. */
+    /** Returns the active configuration. */
     public ConfState config() {
         return config;
     }
 
-    /** Who decides. */
+    /** Returns the voters. */
     public JointConfig voters() {
         return voters;
     }
 
-    /** Everybody's progress. */
+    /** Returns the progress of all members. */
     public ProgressMap progress() {
         return progress;
     }
 
-    /** A member's progress, or null if it is none. */
+    /** Returns a member's progress, or null if the ID is not a member. */
     public @Nullable Progress progress(long id) {
         return progress.get(id);
     }
 
-    /** The votes of the current campaign. */
+    /** Returns the votes of the current campaign. */
     public Votes votes() {
         return votes;
     }
 
-    /** A new member's progress. Counts as heard of, lest the leader step down before it had a chance to speak. */
+    /**
+     * Creates a new member's progress. It starts as recently active, so that the leader does not step down before the
+     * member can respond.
+     */
     public Progress newMember(long next, boolean learner) {
         Progress created = new Progress(next, new Inflights(maxInflightMessages, maxInflightBytes), learner);
         created.setRecentActive(true);
         return created;
     }
 
-    /** A new term begins: nothing is known about anybody but the own log. */
+    /** Resets votes and progress for a new term. Only the local member's match index is known. */
     public void reset(long ownId, long lastIndex) {
         votes.reset();
         for (int i = 0; i < progress.size(); i++) {
@@ -74,12 +77,12 @@ public final class ProgressTracker implements AckedIndexer {
         }
     }
 
-    /** Whether one member alone decides. */
+    /** Returns true if the configuration has a single voter and is not joint. */
     public boolean isSingleton() {
         return config.voters().size() == 1 && !config.isJoint();
     }
 
-    /** The highest index that is in the logs of a quorum. */
+    /** Returns the highest index that is in the logs of a quorum. */
     public long committed() {
         return voters.committedIndex(this);
     }
@@ -90,12 +93,12 @@ public final class ProgressTracker implements AckedIndexer {
         return found == null ? UNKNOWN : found.match();
     }
 
-    /** Whether a quorum has been heard of since the last check. */
+    /** Returns true if a quorum has responded since the last check. */
     public boolean quorumActive() {
         return voters.voteResult(this::activity) == VoteResult.WON;
     }
 
-    /** How many voters have said so. */
+    /** Returns the number of voters with the given ballot. */
     public int count(Ballot ballot) {
         int count = 0;
         for (int i = 0; i < progress.size(); i++) {
@@ -106,7 +109,7 @@ public final class ProgressTracker implements AckedIndexer {
         return count;
     }
 
-    /** How the current campaign stands. */
+    /** Returns the result of the current campaign. */
     public VoteResult voteResult() {
         return voters.voteResult(votes);
     }

@@ -4,16 +4,16 @@ import dev.quoin.consensus.raft.algorithm.quorum.Ballots;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The votes of one campaign; the first word of a voter counts. */
+/** The votes of one campaign. Only each voter's first response counts. */
 public final class Votes implements Ballots {
     private final Map<Long, Ballot> cast = new HashMap<>();
 
-    /** A voter has spoken. */
+    /** Records a vote unless the voter has already responded. */
     public void record(long voter, boolean granted) {
         cast.putIfAbsent(voter, granted ? Ballot.GRANTED : Ballot.REJECTED);
     }
 
-    /** A new campaign. */
+    /** Clears the votes for a new campaign. */
     public void reset() {
         cast.clear();
     }

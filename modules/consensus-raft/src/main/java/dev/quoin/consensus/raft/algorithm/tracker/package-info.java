@@ -1,4 +1,4 @@
-/** What a leader knows about each follower: how far its log matches, how it may be sent to, what is on its way. */
+/** The leader's view of each follower: match index, replication state and in-flight appends. */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm.tracker;
 
