@@ -23,7 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Turns messages between members into bytes and back. */
+/** Encodes and decodes peer messages in Quoin's wire format. */
 public final class PeerCodec {
     /** The first byte of every message. */
     public static final int VERSION = 1;
@@ -33,18 +33,18 @@ public final class PeerCodec {
     private PeerCodec() {}
 
     /**
-     * A message as it travels.
+     * A decoded message with its proposal number.
      *
-     * @param message itself
-     * @param number of a proposal, never used twice by anybody, so that a repeated message is recognised; 0 for all
-     *     other messages, whose repetition does no harm
+     * @param message the message
+     * @param number the unique number of a proposal, used to detect duplicates; 0 for other messages, whose duplicates
+     *     are harmless
      */
     public record Numbered(PeerMessage message, long number) {}
 
     /**
-     * The parts of a message, to be sent one after the other. Large data is not copied.
+     * Encodes a message as parts to be sent in order. Large payloads are not copied.
      *
-     * @param number for a proposal; ignored for others
+     * @param number the proposal number; ignored for other messages
      */
     public static List<byte[]> encode(PeerMessage message, long number) {
         WireWriter out = new WireWriter();
@@ -92,16 +92,20 @@ public final class PeerCodec {
         return out.parts();
     }
 
-    /** @throws IllegalArgumentException saying what is wrong with the bytes */
+    /**
+     * Decodes a message.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
     public static Numbered decode(byte[] bytes) {
         return decode(ByteBuffer.wrap(bytes));
     }
 
     /**
-     * Reads a message in place; nothing of the buffer is kept.
+     * Decodes a message in place, without retaining the buffer.
      *
-     * @param bytes with an array behind them
-     * @throws IllegalArgumentException saying what is wrong with them
+     * @param bytes an array-backed buffer
+     * @throws IllegalArgumentException if the bytes are malformed
      */
     public static Numbered decode(ByteBuffer bytes) {
         WireReader in = new WireReader(bytes);

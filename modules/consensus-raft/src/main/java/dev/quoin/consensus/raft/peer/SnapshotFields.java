@@ -6,7 +6,7 @@ import dev.quoin.consensus.raft.algorithm.message.Snapshot;
 import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
 import java.util.Arrays;
 
-/** The place of a snapshot in the log as etcd writes it ({@code raftpb.Snapshot}). */
+/** Encodes and decodes snapshot metadata in etcd's format ({@code raftpb.Snapshot}). */
 final class SnapshotFields {
     private static final int DATA = 1;
     private static final int METADATA = 2;
@@ -21,7 +21,11 @@ final class SnapshotFields {
 
     private SnapshotFields() {}
 
-    /** @param announcement the snapshot's data, which says what an etcd wants to know ahead of the file */
+    /**
+     * Encodes a snapshot's metadata.
+     *
+     * @param announcement the snapshot's data field, which etcd expects before the file
+     */
     static byte[] encode(Snapshot snapshot, byte[] announcement) {
         FieldWriter metadata = new FieldWriter();
         metadata.data(CONFIGURATION, encode(snapshot.confState()));
@@ -49,7 +53,7 @@ final class SnapshotFields {
         }
     }
 
-    /** What an etcd wants to know ahead of the file is in the file, too. */
+    /** Decodes the metadata. Skips the data field, because the snapshot file contains the same information. */
     static Snapshot decode(FieldReader in) {
         Snapshot snapshot = Snapshot.EMPTY;
         while (in.next()) {

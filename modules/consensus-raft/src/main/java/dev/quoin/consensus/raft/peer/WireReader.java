@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Reads what {@link WireWriter} wrote. Every method throws {@link IllegalArgumentException} where the message ends too
- * early.
+ * Reads the output of {@link WireWriter}. Every method throws {@link IllegalArgumentException} if the message is
+ * truncated.
  */
 final class WireReader {
     private final byte[] message;
@@ -13,7 +13,7 @@ final class WireReader {
     private final int end;
     private int position;
 
-    /** @param message with an array behind it */
+    /** Creates a reader over an array-backed buffer. */
     WireReader(ByteBuffer message) {
         this.message = message.array();
         this.start = message.arrayOffset() + message.position();
@@ -62,8 +62,8 @@ final class WireReader {
     }
 
     /**
-     * A number of things to follow, each of which takes some bytes at least; so a damaged number cannot ask for much
-     * memory.
+     * Reads an element count and checks it against the remaining bytes, so that a corrupt count cannot cause a large
+     * allocation.
      */
     int count(int leastBytesEach) {
         long count = varint();

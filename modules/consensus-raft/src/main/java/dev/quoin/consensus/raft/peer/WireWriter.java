@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Puts a message together from small fields, which it copies, and large data, which it passes on as it is. */
+/** Assembles a message from small fields, which it copies, and large payloads, which it references. */
 final class WireWriter {
     /** Below this, copying is cheaper than one more part. */
     private static final int COPY_BYTES = 1024;
@@ -18,7 +18,7 @@ final class WireWriter {
         buffer[size++] = (byte) value;
     }
 
-    /** Seven bits to a byte, lowest first; the high bit says that more follow. */
+    /** Writes 7 bits per byte, least significant first. The high bit means that more bytes follow. */
     void varint(long value) {
         reserve(10);
         long rest = value;
@@ -29,7 +29,7 @@ final class WireWriter {
         buffer[size++] = (byte) rest;
     }
 
-    /** Eight bytes, lowest first: shorter than a varint for ids, which are random. */
+    /** Writes 8 bytes, little-endian. For random IDs this is shorter than a varint. */
     void fixed(long value) {
         reserve(Long.BYTES);
         for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {

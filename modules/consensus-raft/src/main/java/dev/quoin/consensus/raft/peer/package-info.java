@@ -1,4 +1,4 @@
-/** How consensus messages look between members; docs/formats.md has every byte. */
+/** The wire formats of consensus messages, as specified in docs/formats.md. */
 @NullMarked
 package dev.quoin.consensus.raft.peer;
 

@@ -5,13 +5,13 @@ import dev.quoin.consensus.raft.runtime.member.ChangeDecision;
 import java.util.List;
 
 /**
- * What the apply thread has done since its last report.
+ * The work that the apply thread has completed since its last report.
  *
- * @param responses of the pieces of work, in order
- * @param changes of the membership that were among them, in order
+ * @param responses the responses to the apply requests, in order
+ * @param changes the membership changes among the applied entries, in order
  */
 record ApplyReport(List<StorageApplied> responses, List<ChangeDecision> changes) {
-    /** The index up to which everything is applied. */
+    /** Returns the last applied index. */
     long lastIndex() {
         return responses.getLast().entries().getLast().index();
     }

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says in one line, and among the metrics, why this member begins an election. Who votes how is logged by the
- * algorithm, as etcd does. Lives on the raft thread.
+ * Reports why this member started an election, in one log line and a metric. The algorithm logs the votes, as etcd
+ * does. Owned by the raft thread.
  */
 final class ElectionLog {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLog.class);
@@ -28,15 +28,15 @@ final class ElectionLog {
     }
 
     /**
-     * Does something that may begin an election.
+     * Runs a step that may start an election.
      *
-     * @param otherwise the reason where no leader was known
+     * @param otherwise the reason to report if no leader was known
      */
     void watch(RaftNode node, String otherwise, Runnable step) {
         watch(node, otherwise, SILENCE, step);
     }
 
-    /** Takes the message of a leader that wants this member to lead. */
+    /** Runs the step for a leadership transfer to this member. */
     void watchHandingOver(RaftNode node, Runnable step) {
         watch(node, HANDED_OVER, HANDED_OVER, step);
     }

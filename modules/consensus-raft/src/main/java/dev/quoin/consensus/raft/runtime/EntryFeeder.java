@@ -18,11 +18,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies committed entries to the state machine, all that is waiting as one batch. Lives on the apply thread. */
+/** Applies committed entries to the state machine, batching all that are queued. Owned by the apply thread. */
 final class EntryFeeder {
     private static final Logger LOG = LoggerFactory.getLogger(EntryFeeder.class);
 
-    /** A batch beyond this is applied before more is taken. */
+    /** A batch that exceeds this size is applied before more entries are added. */
     private static final long MAX_BATCH_BYTES = 4 << 20;
 
     private final StateMachine machine;
@@ -34,7 +34,11 @@ final class EntryFeeder {
     private long batchBytes;
     private ConfState members;
 
-    /** @param reports gets what has been done, on the apply thread */
+    /**
+     * Creates a feeder.
+     *
+     * @param reports receives the completed work, on the apply thread
+     */
     EntryFeeder(StateMachine machine, Consumer<ApplyReport> reports) {
         this.machine = machine;
         this.reports = reports;
@@ -62,7 +66,7 @@ final class EntryFeeder {
         }
     }
 
-    /** Nothing more is waiting just now. */
+    /** Applies and reports the current batch. Called when the inbox is empty or the batch is full. */
     void endBatch() {
         applyBatch();
         if (!responses.isEmpty()) {
@@ -73,12 +77,12 @@ final class EntryFeeder {
         }
     }
 
-    /** Returns a counter that rises while entries are applied. Any thread. */
+    /** Returns a counter that rises while entries are applied. Thread-safe. */
     long progress() {
         return batches.get() + machine.progress();
     }
 
-    /** The state machine holds another state from now on. */
+    /** Adopts the configuration of an installed snapshot. */
     void installed(ConfState newMembers) {
         members = newMembers;
     }
@@ -120,8 +124,8 @@ final class EntryFeeder {
     }
 
     /**
-     * No member of ours proposes changes of several members at once, and the contract with the state machine knows
-     * none.
+     * Returns the only change. Quoin never proposes multi-member changes, and the state machine API cannot express
+     * them.
      */
     private static SingleChange only(ConfChange change, long index) {
         if (change.changes().size() != 1) {

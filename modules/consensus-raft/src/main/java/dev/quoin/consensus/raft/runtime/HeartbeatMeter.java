@@ -6,7 +6,7 @@ import dev.quoin.api.host.Meters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notices when a leader's heartbeats leave so late that followers may take it for gone. Lives on the raft thread. */
+/** Detects heartbeats that are so late that followers may start an election. Owned by the raft thread. */
 final class HeartbeatMeter {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatMeter.class);
     private static final int LATE = 2;
@@ -18,7 +18,11 @@ final class HeartbeatMeter {
     private long last;
     private long told;
 
-    /** @param interval between heartbeats, in nanoseconds */
+    /**
+     * Creates a meter.
+     *
+     * @param interval the heartbeat interval in nanoseconds
+     */
     HeartbeatMeter(Host host, long interval) {
         this.clock = host.clock();
         this.interval = interval;
@@ -30,7 +34,7 @@ final class HeartbeatMeter {
         this.told = last - QUIET_NANOS;
     }
 
-    /** It is time for a heartbeat. */
+    /** Records that a heartbeat is due now. */
     void tick(boolean leads) {
         long now = clock.nanoTime();
         long late = now - last - interval;

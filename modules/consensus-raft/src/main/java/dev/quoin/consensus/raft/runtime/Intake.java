@@ -9,8 +9,8 @@ import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded queue from many threads to one agent. However much waits in it, it takes one place in the agent's inbox, so
- * that it never crowds out what the engine's own threads report.
+ * A bounded queue from many threads to one agent. It occupies one slot in the agent's inbox regardless of its length,
+ * so it never crowds out reports from the engine's own threads.
  */
 final class Intake<T extends Object> {
     private final MpscArrayQueue<T> queue;
@@ -26,20 +26,20 @@ final class Intake<T extends Object> {
     private volatile boolean stopped;
 
     /**
-     * Makes a queue to an agent, bounded by the number of its items.
+     * Creates a queue bounded by item count.
      *
-     * @param onAgent takes each item, on the agent
-     * @param onStopped takes each item that came too late, on any thread
+     * @param onAgent receives each item, on the agent's thread
+     * @param onStopped receives each item left after {@link #stop}, on any thread
      */
     Intake(int capacity, Agent agent, Consumer<T> onAgent, Consumer<T> onStopped) {
         this(capacity, Long.MAX_VALUE, item -> 0, agent, onAgent, onStopped);
     }
 
     /**
-     * Makes a queue to an agent, bounded by the number of its items and by their weight.
+     * Creates a queue bounded by item count and total weight.
      *
-     * @param maxWeight the most that the items in the queue may weigh together
-     * @param weigher weighs an item, always with the same result
+     * @param maxWeight the limit on the total weight
+     * @param weigher returns an item's weight, which must not change
      */
     Intake(
             int capacity,
@@ -57,7 +57,7 @@ final class Intake<T extends Object> {
         this.onStopped = onStopped;
     }
 
-    /** Any thread. Returns false if the queue is full. */
+    /** Adds an item, or returns false if the queue is full. Thread-safe. */
     boolean offer(T item) {
         if (!add(item)) {
             return false;
@@ -93,14 +93,14 @@ final class Intake<T extends Object> {
         return item;
     }
 
-    /** The agent has ended: whatever is here or still comes is turned away. */
+    /** Rejects all queued and future items. Called after the agent has stopped. */
     void stop() {
         stopped = true;
         turnAway();
     }
 
     private void drain() {
-        // Whoever adds something from here on announces it again.
+        // Clear the flag before polling, so that a concurrent producer schedules another drain.
         announced.set(false);
         for (int i = 0; i < capacity; i++) {
             T item = poll();

@@ -4,7 +4,7 @@ import dev.quoin.consensus.raft.algorithm.trace.Tracer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes the algorithm's lines on to the node's log. */
+/** Forwards the algorithm's log lines to the member's log. */
 final class LogTracer implements Tracer {
     private static final Logger LOG = LoggerFactory.getLogger("dev.quoin.consensus.raft");
 
@@ -18,10 +18,7 @@ final class LogTracer implements Tracer {
         LOG.atLevel(levelOf(isRoutine(line) ? Level.DEBUG : level)).log(line);
     }
 
-    /**
-     * An acknowledgement of the log thread that has been overtaken by later ones; with a thread of its own that is how
-     * things go.
-     */
+    /** Returns true for a line about a superseded log thread report, which is normal with asynchronous writes. */
     private static boolean isRoutine(String line) {
         return line.startsWith("entry at index ") && line.endsWith("; ignoring");
     }

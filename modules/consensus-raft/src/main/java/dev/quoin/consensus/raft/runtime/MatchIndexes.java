@@ -7,20 +7,23 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How far the log of each other member agrees with the leader's. Made in nearly every round and seldom looked at, so
- * the map is made by who looks.
+ * The match index of each follower. It is created in almost every round but rarely read, so the map is built on access.
  */
 final class MatchIndexes extends AbstractMap<Long, Long> {
     private final long ownId;
     private final long[] pairs;
 
-    /** @param pairs a member and its index in turn, with the leader itself; not changed afterwards */
+    /**
+     * Creates the view.
+     *
+     * @param pairs alternating member IDs and indexes, including the leader; must not be modified afterwards
+     */
     MatchIndexes(long ownId, long[] pairs) {
         this.ownId = ownId;
         this.pairs = pairs;
     }
 
-    /** Returns true when this map was made of equal pairs. */
+    /** Returns true if this map was created from equal pairs. */
     boolean isOf(long[] others) {
         return Arrays.equals(pairs, others);
     }

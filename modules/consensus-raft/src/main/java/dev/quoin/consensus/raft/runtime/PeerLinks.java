@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The two directions of talking to other members: encodes and sends, decodes and hands to the raft thread. Safe for use
- * by any thread.
+ * Connects the member to its peers: encodes and sends outgoing messages, and decodes incoming ones for the raft thread.
+ * Thread-safe.
  */
 final class PeerLinks implements PeerHandler {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
@@ -42,22 +42,23 @@ final class PeerLinks implements PeerHandler {
     private final AtomicLong numbers;
     private final Set<Long> complainedOf = ConcurrentHashMap.newKeySet();
 
-    /** Takes snapshots in. Called by any thread. */
+    /** Receives snapshots. Called by any thread. */
     interface SnapshotInbox {
         /** Begins to receive the snapshot that a message announces. */
         SnapshotReceiver receive(InstallSnapshot message, byte[] encoded) throws IOException;
     }
 
-    /** A message, its number if it is a proposal, and what it took on the wire. */
+    /** A received message, with its proposal number and its size on the wire. */
     record Received(PeerMessage message, long number, int bytes) {}
 
     /**
-     * Links a member to the others.
+     * Creates the links.
      *
-     * @param messages takes the messages of others; called by any thread
-     * @param unreachable is told which member cannot be reached; called by any thread
-     * @param entriesForEtcd makes entries such as the etcd with an id reads them
-     * @param firstNumber of the proposals that are passed on; random, so that no other member or later life uses it
+     * @param messages receives messages from peers; called by any thread
+     * @param unreachable receives the ID of an unreachable peer; called by any thread
+     * @param entriesForEtcd returns the entry converter for the etcd member with a given ID
+     * @param firstNumber the first number for forwarded proposals; random, so that it is not reused by another member
+     *     or after a restart
      */
     PeerLinks(
             long ownId,
@@ -76,7 +77,7 @@ final class PeerLinks implements PeerHandler {
         this.snapshots = snapshots;
     }
 
-    /** Returns false when the message was certainly dropped. */
+    /** Sends a message. Returns false if it was definitely dropped. */
     boolean send(PeerMessage message) {
         MessageType type = message.type();
         Lane lane = type == MessageType.APPEND || type == MessageType.PROPOSE ? Lane.BULK : Lane.URGENT;
@@ -123,7 +124,10 @@ final class PeerLinks implements PeerHandler {
         messages.accept(new Received(message, numbered.number(), bytes.remaining()));
     }
 
-    /** An etcd numbers no proposals; its connection repeats none. Its messages have the whole array. */
+    /**
+     * Decodes a message. etcd does not number proposals and its connection does not duplicate them, so they get a fresh
+     * number. An etcd message fills the whole array.
+     */
     private PeerCodec.Numbered decode(PeerLanguage language, ByteBuffer bytes) {
         return language == PeerLanguage.ETCD
                 ? new PeerCodec.Numbered(EtcdCodec.decode(bytes.array()), numbers.getAndIncrement())
@@ -137,7 +141,7 @@ final class PeerLinks implements PeerHandler {
 
     @Override
     public void removed() {
-        // What follows from it is for the one who runs the member to decide.
+        // The code that runs the member decides how to react.
     }
 
     @Override
@@ -154,7 +158,7 @@ final class PeerLinks implements PeerHandler {
                         "receiving snapshot at index {} from {}",
                         message.snapshot().index(),
                         Long.toHexString(from));
-                // What is kept of it until it is installed is in the engine's own language.
+                // The message is always stored in Quoin's own format until the snapshot is installed.
                 boolean isOwn = language == PeerLanguage.OWN;
                 return snapshots.receive(message, isOwn ? bytes : SnapshotSpool.join(PeerCodec.encode(message, 0)));
             }
@@ -170,7 +174,7 @@ final class PeerLinks implements PeerHandler {
                 ClusterException.Reason.REJECTED, "the consensus engine answers no question: " + method));
     }
 
-    /** Once for each peer until it sends something readable again. */
+    /** Logs a warning, once per peer until that peer sends a valid message again. */
     private void complain(long from, String what) {
         if (complainedOf.add(from)) {
             LOG.warn("ignoring messages from {}: {}", Long.toHexString(from), what);

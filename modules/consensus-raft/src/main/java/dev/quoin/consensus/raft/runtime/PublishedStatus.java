@@ -12,7 +12,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the raft thread lets everybody know: written by it once a round, read by any thread without waiting. */
+/** The status that the raft thread publishes once per round. Any thread can read it without blocking. */
 final class PublishedStatus {
     private static final int URGENT_SHARE = 2;
 
@@ -33,7 +33,7 @@ final class PublishedStatus {
     private volatile boolean readSafe;
     private volatile String trouble = "";
     private volatile long applied;
-    /** Of the apply thread alone. */
+    /** The index of the last applied membership change. Accessed only by the apply thread. */
     private long lastChange;
 
     private boolean toldOverloaded;
@@ -77,9 +77,10 @@ final class PublishedStatus {
     }
 
     /**
-     * Everything up to an index is applied. Called by the apply thread, whose report may reach the raft thread later.
+     * Publishes the applied index. Called by the apply thread, whose report may reach the raft thread later.
      *
-     * @param membersChanged whether members changed with it; then the index is not shown before the members are
+     * @param membersChanged whether the membership changed; if so, the index is not published before the new membership
+     *     is
      */
     void applied(long index, boolean membersChanged) {
         if (membersChanged) {
@@ -90,7 +91,7 @@ final class PublishedStatus {
         }
     }
 
-    /** Returns why this member does not take part, or an empty text. */
+    /** Returns the reason why this member is not participating, or an empty string. */
     String trouble() {
         return trouble;
     }
@@ -99,32 +100,36 @@ final class PublishedStatus {
         trouble = description;
     }
 
-    /** Whether this member leads, and no other needs to hear of it. Called by the raft thread. */
+    /** Returns true if this member is the leader and has no followers or learners. Called by the raft thread. */
     boolean leadsNobody() {
         return alone && shownConfig.learners().isEmpty();
     }
 
-    /** Whether more applied entries would let clients in that are refused now, or spare reads a round. */
+    /** Returns true if applying more entries would end an overload or let reads skip the read index round. */
     boolean waitsForEntries() {
         return overloaded || (alone && !readSafe);
     }
 
     /**
-     * Whether the applied state is what a linearizable read sees: whatever is acknowledged anywhere was applied here
-     * before.
+     * Returns true if reading the applied state is linearizable, because every write acknowledged anywhere was applied
+     * here first.
      */
     boolean isReadSafe() {
         return readSafe;
     }
 
     /**
-     * Whether more proposals of a priority would only wait. As in etcd, urgent ones may wait for twice as many entries.
+     * Returns true if proposals of this priority are refused because of the apply backlog. As in etcd, urgent ones
+     * tolerate twice the backlog.
      */
     boolean refuses(Priority priority) {
         return overloaded && (priority == Priority.NORMAL || overloadedForUrgent);
     }
 
-    /** To be called before any message leaves that another member could take for permission to lead. */
+    /**
+     * Disables local reads on a non-leader. Must be called before sending any message that could let another member
+     * become leader.
+     */
     void roleChanged(RaftNode node) {
         if (node.role() != Role.LEADER) {
             readSafe = false;
@@ -168,7 +173,7 @@ final class PublishedStatus {
                 leads && !(alone && config.learners().isEmpty()) ? matches(node) : Map.of());
     }
 
-    /** To be called now and then, so that the log tells why clients are refused, and not more often. */
+    /** Logs a change of the overload state. Called on each tick, which limits the rate of log lines. */
     void tellIfOverloaded() {
         if (overloaded != toldOverloaded) {
             toldOverloaded = overloaded;

@@ -36,8 +36,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the algorithm: takes in what has come since the last round, then hands on all that is to be done. Everything
- * here runs on the raft thread.
+ * Drives the algorithm in rounds: feeds it the input since the last round, then dispatches the resulting work. Owned by
+ * the raft thread.
  */
 final class RaftDriver {
     private final RaftNode node;
@@ -65,10 +65,10 @@ final class RaftDriver {
     private long toldLeader;
     private @Nullable Snapshot arrived;
 
-    /** What waits for an answer. */
+    /** The trackers of pending requests. */
     record Waiting(Admission admission, ReadBarriers reads, PendingChanges changes, PendingTransfers transfers) {}
 
-    /** The member as others see it: its status, its metrics, its log. */
+    /** The components that report the member's status, metrics and log lines. */
     record Telling(PublishedStatus published, WriteStages stages, ElectionLog elections, StallMonitor stalls) {}
 
     RaftDriver(
@@ -97,15 +97,15 @@ final class RaftDriver {
         history.put(applied, node.config());
     }
 
-    /** Begins the log of a new cluster. */
+    /** Initializes the log of a new cluster. */
     void bootstrap(List<Entry> members) {
         node.bootstrap(members);
     }
 
     /**
-     * Lets so much less time pass until the first election. The member that completes a quorum is the last to start: so
-     * a cluster has its leader soon, also when the campaigns of the first ones came to nothing. Where there is a
-     * leader, its followers refuse to vote.
+     * Advances the election timer by {@code ticks}. The member that completes a quorum starts last, so its early
+     * campaign elects a leader quickly even if earlier campaigns failed. If a leader exists, its followers refuse to
+     * vote.
      */
     void advance(int ticks) {
         for (int i = 0; i < ticks && node.role() == Role.FOLLOWER; i++) {
@@ -199,7 +199,7 @@ final class RaftDriver {
         node.reportUnreachable(peer);
     }
 
-    /** A snapshot of another member is durable here; whether it is of use is for the algorithm to say. */
+    /** Offers a received, durable snapshot to the algorithm, and discards it if it is not needed. */
     void snapshotArrived(InstallSnapshot message) {
         arrived = message.snapshot();
         if (!SnapshotRequest.isResponse(message)) {
@@ -223,7 +223,7 @@ final class RaftDriver {
         node.reportSnapshot(peer, delivered);
     }
 
-    /** The log thread has made durable what these answer. */
+    /** Handles the responses to requests that the log thread has made durable. */
     void written(int pieces, List<Message> responses) {
         work.written(pieces);
         for (Message response : responses) {
@@ -250,7 +250,7 @@ final class RaftDriver {
         report.responses().forEach(node::step);
         applied = report.lastIndex();
         if (!report.changes().isEmpty()) {
-            // Whoever waited for a change finds it in the status.
+            // Publish first, so that a caller that waited for a change sees it in the status.
             publish();
             report.changes().forEach(decision -> changes.decided(decision, Memberships.toMembership(node.config())));
         }
@@ -260,8 +260,8 @@ final class RaftDriver {
     }
 
     /**
-     * Nobody else can lead, so nothing is to be waited for. Refused by the algorithm while a committed membership
-     * change is not applied.
+     * Campaigns immediately if this member is the only voter. The algorithm refuses while a committed membership change
+     * is unapplied.
      */
     void campaignIfAlone() {
         if (node.lead() == 0 && node.role() == Role.FOLLOWER && isSoleVoter()) {
@@ -269,7 +269,9 @@ final class RaftDriver {
         }
     }
 
-    /** Cuts the log, as far as what is kept for followers and what is known of former configurations allow. */
+    /**
+     * Compacts the log, unless an outgoing snapshot needs the entries or the configuration at that index is unknown.
+     */
     void compact(long wanted) {
         long upTo = Math.min(wanted, snapshots.mayCutTo());
         ConfState members = history.at(upTo);
@@ -279,7 +281,7 @@ final class RaftDriver {
         }
     }
 
-    /** Does all that has come up since the last round. */
+    /** Processes all work that has accumulated since the last round. */
     void round() {
         if (admission.anyWait()) {
             if (toldLeader != 0 && toldLeader != node.lead()) {
@@ -296,9 +298,9 @@ final class RaftDriver {
     }
 
     /**
-     * Whether a report of the log thread or of the apply thread lets something go on: a vote or an acknowledgement of
-     * this member's own, entries that are committed and not durable here yet, reads that wait for what is applied. A
-     * follower at rest needs none.
+     * Returns true if progress depends on a report from the log or apply thread: for example this member's own vote or
+     * acknowledgement, committed entries that are not durable locally, or reads that wait for the applied index. An
+     * idle follower needs no report.
      */
     boolean waitsForReports() {
         boolean votes = node.role() != Role.FOLLOWER && work.isWriting();
@@ -309,12 +311,12 @@ final class RaftDriver {
                 || (applied < node.committed() && (reads.waitForEntries() || published.waitsForEntries()));
     }
 
-    /** The index up to which entries are applied here and, where this member leads, held by all others. */
+    /** Returns the highest index that is applied locally and, on a leader, replicated to all members. */
     long settledIndex() {
         return node.role() == Role.LEADER ? Math.min(applied, node.leastMatch()) : applied;
     }
 
-    /** Returns true when a follower hears of the commit index a little later. */
+    /** Returns true if the commit index is being withheld from a follower. */
     boolean keepsCommit() {
         return node.keepsCommit();
     }

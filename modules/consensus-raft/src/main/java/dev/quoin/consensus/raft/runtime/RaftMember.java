@@ -18,7 +18,7 @@ import dev.quoin.consensus.raft.wal.LogStore;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A member as the rest of the node sees it. Safe for use by any thread. */
+/** The Raft implementation of {@link ConsensusNode}. Thread-safe. */
 final class RaftMember implements ConsensusNode {
     private final RaftOptions options;
     private final ConsensusContext context;
@@ -60,7 +60,7 @@ final class RaftMember implements ConsensusNode {
         }
     }
 
-    /** The log must reach back to what the state machine has applied, and as far as that. */
+    /** Checks that the log covers the state machine's applied index, or that a snapshot file fills the gap. */
     private static void checkFits(ConsensusContext context, LogStore log, SnapshotSpool spool, long applied) {
         if (applied > log.lastIndex()) {
             throw new ClusterException(
@@ -153,13 +153,13 @@ final class RaftMember implements ConsensusNode {
     @Override
     public void compact(long upTo) {
         RaftThreads running = running();
-        // What is kept for others must not fill the volume that this member lives on.
+        // Entries retained for followers must not fill this member's volume.
         long most = Math.min(options.logBytes(), log.room());
         boolean tooBig = log.bytes() > most;
         long cut = upTo - (tooBig ? keptWhenTooBig(most) : options.catchUpEntries());
         long least = tooBig ? 1 : options.snapshotCount();
         if (running != null && cut - log.firstIndex() >= least) {
-            // If it is refused now, the next one, which is due soon, does the same.
+            // If this request is refused, the next compaction, which is due soon, covers it.
             running.request(driver -> driver.compact(cut), () -> {});
         }
     }
@@ -174,7 +174,7 @@ final class RaftMember implements ConsensusNode {
         return published.trouble();
     }
 
-    /** As many entries as take half of what the log may, going by the size of those that are there. */
+    /** Returns the number of entries that fill half of the size limit, at the current average entry size. */
     private long keptWhenTooBig(long most) {
         long entries = log.lastIndex() - log.firstIndex() + 1;
         double share = most / 2.0 / log.bytes();

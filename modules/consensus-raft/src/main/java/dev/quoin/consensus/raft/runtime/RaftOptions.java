@@ -10,19 +10,19 @@ import dev.quoin.api.config.MemoryShare;
 import dev.quoin.consensus.raft.wal.LogOptions;
 
 /**
- * The settings of this engine.
+ * The settings of the Raft engine.
  *
- * @param heartbeatMillis between two heartbeats of a leader; the engine's tick
- * @param electionMillis without a leader before a member campaigns; up to twice that
- * @param advancesFirstElection whether the first election timeout of a member that starts is shorter
- * @param snapshotCount entries that compaction lets gather beyond those kept for followers
- * @param catchUpEntries kept for slow followers when the log is compacted
- * @param logBytes the size of the log beyond which fewer entries are kept for followers
- * @param maxApplyGap entries committed and not yet applied beyond which proposals are refused
- * @param maxProposals that may wait for the raft thread
- * @param maxUncommittedBytes of a leader's proposals that are not applied yet, beyond which further ones wait
- * @param writeWindowBytes of writes in flight while somebody reads; 0 for no limit
- * @param log sizes of the log
+ * @param heartbeatMillis the heartbeat interval, which is also the tick duration
+ * @param electionMillis the election timeout; randomized up to twice this value
+ * @param advancesFirstElection whether the first election timeout after startup is shortened
+ * @param snapshotCount the number of entries, beyond those retained for followers, that triggers a compaction
+ * @param catchUpEntries the number of entries that compaction retains for slow followers
+ * @param logBytes the log size above which fewer entries are retained for followers
+ * @param maxApplyGap the number of committed but unapplied entries above which proposals are refused
+ * @param maxProposals the capacity of the raft thread's proposal queue
+ * @param maxUncommittedBytes the size of the leader's unapplied proposals above which further ones wait
+ * @param writeWindowBytes the limit on in-flight writes while clients read; 0 for no limit
+ * @param log the size settings of the log
  */
 record RaftOptions(
         long heartbeatMillis,
@@ -79,7 +79,7 @@ record RaftOptions(
                 .key(
                         "max-apply-gap",
                         ConfigType.INTEGER,
-                        // about a second of full load: a follower that has just started may fall behind so far
+                        // About 1 s of full load: a follower that has just started can lag this far.
                         "25000",
                         "Apply backlog, in entries, above which requests are refused.",
                         ConfigRange.atLeast("1"))
@@ -98,7 +98,7 @@ record RaftOptions(
                 .key(
                         "write-window-bytes",
                         ConfigType.BYTES,
-                        // enough to keep disks and members busy; more only waits in another place
+                        // Enough to keep disks and members busy; a larger window only moves the queue.
                         "160KiB",
                         "Bytes of writes that a leader has in flight while clients read; 0 for no limit.",
                         ConfigRange.between("0", "1GiB"))
@@ -123,7 +123,11 @@ record RaftOptions(
                 .build();
     }
 
-    /** @throws ConfigException naming the first pair of values that do not fit each other */
+    /**
+     * Reads the options from configuration values.
+     *
+     * @throws ConfigException for the first pair of inconsistent values
+     */
     static RaftOptions of(ConfigValues values) {
         long heartbeat = values.number("heartbeat-interval");
         long election = values.number("election-timeout");
@@ -154,7 +158,10 @@ record RaftOptions(
         return (int) (electionMillis / heartbeatMillis);
     }
 
-    /** What the first election timeout is shorter by. Two ticks are left to hear of a leader that there is already. */
+    /**
+     * Returns the ticks by which the first election timeout is shortened. Two ticks remain to hear from an existing
+     * leader.
+     */
     int advancedTicks() {
         return advancesFirstElection ? Math.max(0, electionTicks() - 2) : 0;
     }

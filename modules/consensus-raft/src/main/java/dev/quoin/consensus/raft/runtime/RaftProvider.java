@@ -18,7 +18,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Quoin's own Raft as a consensus engine. */
+/** Provides Quoin's Raft as a consensus engine. */
 public final class RaftProvider implements ConsensusProvider {
     /** For {@link java.util.ServiceLoader}. */
     public RaftProvider() {}

@@ -41,7 +41,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the threads of a member, connects them, and ends them. */
+/** Starts, connects and stops the threads of a member. */
 final class RaftThreads {
     private static final int RAFT_INBOX = 8192;
     private static final int WORK_INBOX = 1024;
@@ -64,7 +64,7 @@ final class RaftThreads {
     private static final long READ_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long SNAPSHOT_KEEP_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Time for the disk; two elections are added to it. */
+    /** The part of the request timeout that allows for disk latency. Two election timeouts are added to it. */
     private static final long REQUEST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final RaftOptions options;
@@ -102,13 +102,13 @@ final class RaftThreads {
     private volatile boolean started;
     private volatile boolean stopping;
 
-    /** Whether the raft thread is to be woken by a report; else it takes reports in with whatever comes next. */
+    /** True if a report must wake the raft thread. Otherwise reports are processed with the next input. */
     private volatile boolean reportsAwaited = true;
 
-    /** Something rare that is asked of the raft thread. */
+    /** An infrequent request to the raft thread. */
     private record Request(Consumer<RaftDriver> what, Runnable onStopped) {}
 
-    /** Starts the threads; they do nothing yet. */
+    /** Starts the threads, which are idle until {@link #start}. */
     RaftThreads(
             RaftOptions options,
             ConsensusContext context,
@@ -188,10 +188,10 @@ final class RaftThreads {
                 MAX_READS, raft, read -> withDriver(d -> d.read(read), () -> stopped(read)), RaftThreads::stopped);
     }
 
-    /** Lets the member take part. */
+    /** Starts participating in the cluster. */
     void start() {
         apply.offer(() -> {
-            // A snapshot that arrived before the last stop comes before anything is replayed on top of it.
+            // A snapshot received before the last shutdown must be installed before any entry is replayed.
             if (context.stateMachine().stagesSnapshots()) {
                 recovery.start();
             } else {
@@ -263,12 +263,15 @@ final class RaftThreads {
         return requests.offer(new Request(what, onStopped));
     }
 
-    /** For what must not get lost, and what the raft thread waits for. */
+    /** Runs a task on the raft thread and wakes it. The task is never dropped while the member runs. */
     void toDriver(Consumer<RaftDriver> what) {
         report(what, true);
     }
 
-    /** The inbox has room for all that the engine's own threads can have under way. */
+    /**
+     * Queues a task for the raft thread. Its inbox is sized for all reports that can be in flight, so overflow is
+     * fatal.
+     */
     private void report(Consumer<RaftDriver> what, boolean urgent) {
         boolean taken = raft.offerLazily(() -> withDriver(what, () -> {}), () -> urgent || reportsAwaited);
         if (!taken && !stopping) {
@@ -277,7 +280,7 @@ final class RaftThreads {
         }
     }
 
-    /** Ends the threads, each after what it had accepted. Not to be called by one of them. */
+    /** Stops the threads after they finish their accepted work. Must not be called by one of them. */
     void stop() {
         stopping = true;
         context.peers().close();
@@ -370,14 +373,14 @@ final class RaftThreads {
 
     private void tick() {
         heartbeats.tick(!rests && published.status().leader());
-        // Without heartbeats a tick only ends what waits for a time limit, and that is seconds.
+        // Without heartbeats, ticks only expire timeouts, which last seconds.
         rests = tuning.restAlone() && driver != null && driver.mayRest();
         raft.schedule(rests ? electionNanos() : tickNanos(), this::tick);
         withDriver(RaftDriver::tick, () -> {});
     }
 
     private void unreachable(long peer) {
-        // Dropped when too much waits: it is only a hint.
+        // This is only a hint, so it can be dropped if the queue is full.
         request(driver -> driver.unreachable(peer), () -> {});
     }
 
@@ -413,7 +416,7 @@ final class RaftThreads {
         }
     }
 
-    /** Entries that follow soon take the commit index with them, and the reminder is not needed. */
+    /** Schedules a delayed commit notification, or cancels it if entries have carried the commit index meanwhile. */
     private void remindOfCommit(boolean needed) {
         Agent.Timer pending = commitReminder;
         if (needed && pending == null) {

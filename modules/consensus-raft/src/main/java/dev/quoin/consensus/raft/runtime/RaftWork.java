@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * What the raft thread hands to the log thread and to the apply thread. Its methods are called by the raft thread,
- * unless they say otherwise.
+ * Dispatches work from the raft thread to the log and apply threads. Called by the raft thread unless a method says
+ * otherwise.
  */
 final class RaftWork {
     private final Host host;
@@ -36,7 +36,11 @@ final class RaftWork {
     private final EntryLoader loader;
     private int installations;
 
-    /** @param toDriver runs something with the driver, on the raft thread, and loses nothing */
+    /**
+     * Creates the dispatcher.
+     *
+     * @param toDriver runs a task with the driver on the raft thread, and never drops it
+     */
     RaftWork(
             Host host,
             Agent write,
@@ -59,7 +63,9 @@ final class RaftWork {
         this.toDriver = toDriver;
     }
 
-    /** Returns the answers that may leave at once; the log thread gives the others. */
+    /**
+     * Queues a log write. Returns the responses that can be delivered immediately; the log thread delivers the rest.
+     */
     List<Message> append(StorageAppend append) {
         loader.appending(append);
         Snapshot snapshot = append.snapshot();
@@ -87,7 +93,7 @@ final class RaftWork {
         });
     }
 
-    /** The log thread has done so many pieces of work. */
+    /** Records that the log thread has completed this many requests. */
     void written(int pieces) {
         toLog.written(pieces);
     }
@@ -166,7 +172,9 @@ final class RaftWork {
         });
     }
 
-    /** Installs a snapshot whose log was cut already when the member stopped. Called by the apply thread. */
+    /**
+     * Installs a snapshot to which the log was already truncated before the last shutdown. Called by the apply thread.
+     */
     void installLeftOver(long logStart) {
         if (machine.appliedIndex() < logStart) {
             installNow(logStart);
@@ -182,7 +190,7 @@ final class RaftWork {
         }
     }
 
-    /** Hands over what did not fit before. */
+    /** Retries work that did not fit into an inbox earlier. */
     void resume() {
         toLog.resume();
         toApply.resume();

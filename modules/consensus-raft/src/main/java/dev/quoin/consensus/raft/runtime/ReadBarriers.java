@@ -11,8 +11,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Linearizable reads: all that wait when a round begins share it. One round is under way at a time; one without an
- * answer is begun anew, until its time is over. Lives on the raft thread.
+ * Batches linearizable reads: all reads waiting at the start of a round share one read index request. One round is in
+ * flight at a time, and is retried until it times out. Owned by the raft thread.
  */
 final class ReadBarriers {
     private final long retryNanos;
@@ -22,7 +22,7 @@ final class ReadBarriers {
     private Round underWay = Round.NONE;
     private long nextId;
 
-    /** A read that wants to know of the leader only, and does not wait for entries to be applied. */
+    /** A read that only needs the leader's confirmation, and does not wait for entries to be applied. */
     record Confirmation(Completion<Long> asked) implements Completion<Long> {
         @Override
         public void done(Long index) {
@@ -66,7 +66,11 @@ final class ReadBarriers {
         }
     }
 
-    /** @param firstId of the requests; random, so that no later life of this member uses one again */
+    /**
+     * Creates the barriers.
+     *
+     * @param firstId the first request ID; random, so that IDs are not reused after a restart
+     */
     ReadBarriers(long firstId, long retryNanos, long limitNanos) {
         this.nextId = firstId;
         this.retryNanos = retryNanos;
@@ -77,7 +81,7 @@ final class ReadBarriers {
         waiting.add(read);
     }
 
-    /** Begins a round if reads wait and none is under way. */
+    /** Starts a round if reads are waiting and none is in flight. */
     void begin(RaftNode node, long now) {
         if (underWay == Round.NONE && !waiting.isEmpty()) {
             underWay = new Round(waiting, now);
@@ -106,12 +110,12 @@ final class ReadBarriers {
         return Long.compareUnsigned(id - underWay.firstId, nextId - underWay.firstId) < 0;
     }
 
-    /** Whether reads wait for entries to be applied. */
+    /** Returns true if reads wait for entries to be applied. */
     boolean waitForEntries() {
         return !confirmed.isEmpty();
     }
 
-    /** Lets go what waits for entries up to an index. */
+    /** Completes the reads whose index has been applied. */
     void applied(long index) {
         while (!confirmed.isEmpty() && confirmed.peek().index <= index) {
             Round round = confirmed.remove();
@@ -119,14 +123,14 @@ final class ReadBarriers {
         }
     }
 
-    /** Another member leads, so the old one will not answer. */
+    /** Retries the current round with the new leader, because the old one will not respond. */
     void leaderChanged(RaftNode node, long now) {
         if (underWay != Round.NONE && node.lead() != 0) {
             ask(node, now);
         }
     }
 
-    /** To be called from time to time: asks again, and gives up. */
+    /** Retries or times out the current round. Must be called periodically. */
     void tick(RaftNode node, long now) {
         if (underWay == Round.NONE) {
             return;

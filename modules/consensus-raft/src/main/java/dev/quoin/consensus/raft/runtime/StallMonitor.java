@@ -20,19 +20,25 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>If the log is stalled, the leader needs proof that the others are faster: they commit without it, and its own
  *       wait is twice as long as their recent ones.
- *   <li>The protocol does not tell how far followers have applied. So the leader waits longer, at least twice as long
+ *   <li>The protocol does not report how far followers have applied. So the leader waits longer, at least twice as long
  *       as in its own recent stalls, and a follower that is busy with a long batch ignores the transfer.
  * </ul>
  */
 final class StallMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StallMonitor.class);
 
-    /** In election timeouts. A large commit or sync of the store may show no progress for a few seconds. */
+    /**
+     * The apply stall threshold, in election timeouts. A large commit or sync of the store may show no progress for a
+     * few seconds.
+     */
     private static final int APPLY_TIMEOUTS = 5;
 
     private static final int REMEMBERED_TIMEOUTS = 60;
 
-    /** The others are faster, whatever their past, if they commit in so many ticks during one wait of the leader. */
+    /**
+     * Followers count as faster, regardless of history, if they commit in this many ticks during one wait of the
+     * leader.
+     */
     private static final int CONVINCING_COMMITS = 10;
 
     private final RaftWork work;
@@ -72,7 +78,11 @@ final class StallMonitor {
         }
     }
 
-    /** @param applying whether the apply thread has entries that it has not reported */
+    /**
+     * Updates the stall state.
+     *
+     * @param applying whether the apply thread has entries that it has not reported
+     */
     void tick(RaftNode node, boolean applying) {
         log.tick(work.isWriting(), work.logProgress());
         apply.tick(applying, work.applyProgress());

@@ -3,19 +3,20 @@ package dev.quoin.consensus.raft.runtime;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The tricks for speed of this module. Zero or false switches one off; benchmarks/tricks measures what that costs.
+ * The performance optimizations of this module. 0 or false disables one; benchmarks/tricks measures the effect.
  *
- * @param writeWindowBytes writes in flight while somebody reads. Reads wait less; there are fewer writes
- * @param spareMessages a commit index needs no answer, and the question of a follower confirms the leader of three.
- *     Members send less; the algorithm has more cases
- * @param commitDelayMicros a commit index for which nobody waits goes with the next entries. Members send less; a watch
- *     on a follower sees a write so much later
- * @param lazyReports log and apply wake the raft thread only when it waits for them. Threads are woken less; the status
- *     may be a tick old
- * @param restAlone a member that leads nobody ticks once in an election timeout. An idle member costs less; time limits
- *     end that much later
- * @param uncacheSettled entries leave the memory once they are applied and no follower lacks them. The collector need
- *     not copy them, and the heap stays small; a new leader reads from disk what a slow follower lacks
+ * @param writeWindowBytes limits in-flight writes while clients read. Lowers read latency at the cost of write
+ *     throughput
+ * @param spareMessages omits responses to commit-only appends, and lets a follower's read request confirm the leader in
+ *     a three-member cluster. Saves messages but adds cases to the algorithm
+ * @param commitDelayMicros sends a commit index that no request waits for with the next entries. Saves messages but
+ *     delays watches on followers by up to this time
+ * @param lazyReports wakes the raft thread for log and apply reports only if it waits for them. Saves wakeups, but the
+ *     status may be one tick old
+ * @param restAlone ticks only once per election timeout on a leader without followers. Lowers idle cost, but timeouts
+ *     fire up to that much later
+ * @param uncacheSettled evicts entries once they are applied and fully replicated. Reduces GC copying and heap size,
+ *     but a new leader must read a slow follower's missing entries from disk
  */
 record Tuning(
         int writeWindowBytes,
@@ -24,7 +25,7 @@ record Tuning(
         boolean lazyReports,
         boolean restAlone,
         boolean uncacheSettled) {
-    /** Reads the knobs. */
+    /** Reads the settings from the knobs. */
     static Tuning of(Knobs knobs, RaftOptions options) {
         return new Tuning(
                 knobs.number("raft.write-window-bytes", options.writeWindowBytes()),

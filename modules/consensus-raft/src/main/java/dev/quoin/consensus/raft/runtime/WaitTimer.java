@@ -13,12 +13,20 @@ final class WaitTimer {
     private int longestInPeriod;
     private int longestInLastPeriod;
 
-    /** @param periodTicks a wait is remembered for one to two periods */
+    /**
+     * Creates a timer.
+     *
+     * @param periodTicks a wait is remembered for one to two periods
+     */
     WaitTimer(int periodTicks) {
         this.periodTicks = periodTicks;
     }
 
-    /** @param progress any value that changes when the work advances */
+    /**
+     * Advances the timer by one tick.
+     *
+     * @param progress any value that changes when the work advances
+     */
     void tick(boolean pending, long progress) {
         if (++age > periodTicks) {
             age = 0;

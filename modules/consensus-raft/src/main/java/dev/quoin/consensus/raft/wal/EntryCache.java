@@ -4,9 +4,9 @@ import dev.quoin.consensus.raft.algorithm.message.Entry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The newest entries, in a ring, up to a number of bytes. */
+/** A ring buffer of the newest entries, bounded in bytes. */
 final class EntryCache {
-    /** What an entry takes beside its data: record, array header, place in the ring. */
+    /** The heap cost of an entry besides its data: the record, the array header and the ring slot. */
     private static final int OVERHEAD = 64;
 
     private final long maxBytes;
@@ -19,7 +19,7 @@ final class EntryCache {
         this.maxBytes = maxBytes;
     }
 
-    /** The lowest index that is here; one more than the highest where there is none. */
+    /** Returns the lowest cached index, or the next expected index if the cache is empty. */
     long firstIndex() {
         return first;
     }
@@ -36,7 +36,7 @@ final class EntryCache {
         return entry;
     }
 
-    /** Adds entries in place of those that they override. */
+    /** Adds entries, replacing any at or after their indexes. */
     void add(List<Entry> entries) {
         long from = entries.getFirst().index();
         if (from < first || from > end) {
@@ -53,14 +53,14 @@ final class EntryCache {
         }
     }
 
-    /** Forgets what lies before an index. */
+    /** Evicts the entries before an index. */
     void dropBefore(long index) {
         while (first < index && first < end) {
             dropFirst();
         }
     }
 
-    /** Forgets everything; the next entry to come has this index. */
+    /** Evicts all entries and sets the next expected index. */
     void clear(long nextIndex) {
         while (first < end) {
             dropFirst();

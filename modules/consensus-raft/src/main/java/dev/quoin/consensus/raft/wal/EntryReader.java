@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads entries back, from memory where possible. Keeps the segment open that it read from last. */
+/** Reads entries from the cache or from disk. Keeps the most recently read segment open. */
 final class EntryReader implements AutoCloseable {
     private static final int WINDOW_BYTES = 64 << 10;
 
@@ -36,7 +36,7 @@ final class EntryReader implements AutoCloseable {
         this.index = index;
     }
 
-    /** At least one entry; as many more, up to the end, as fit into a number of bytes. */
+    /** Reads the entries in {@code [from, end)}, up to a size limit but at least one. */
     synchronized List<Entry> read(long from, long end, long maxBytes) throws IOException, LogDamage {
         List<Entry> entries = new ArrayList<>((int) Math.min(end - from, 64));
         long left = maxBytes;
@@ -95,7 +95,7 @@ final class EntryReader implements AutoCloseable {
         return new Entry(scanner.bodyLong(Long.BYTES), index, type, data);
     }
 
-    /** Which segment was read from last, for a message about damage. */
+    /** Returns the most recently read segment, for error messages. */
     synchronized String place() {
         return segment == null ? "the log" : segment.path().toString();
     }
@@ -104,7 +104,7 @@ final class EntryReader implements AutoCloseable {
         return Recovery.damaged(segment == null ? Path.of("?") : segment.path(), damage);
     }
 
-    /** Lets go of a segment that is about to be removed. */
+    /** Closes a segment that is about to be removed, if it is open. */
     synchronized void release(OpenSegment removed) throws IOException {
         if (segment == removed) {
             close();

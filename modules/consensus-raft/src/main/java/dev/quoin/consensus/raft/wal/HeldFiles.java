@@ -8,11 +8,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Segments opened together and kept open, so that they stay readable although their owner removes them meanwhile. */
+/** Keeps a set of segments open, so that they stay readable even if the log's owner deletes them. */
 final class HeldFiles {
     private final Map<Long, DiskFile> bySequence = new HashMap<>();
 
-    /** @throws IOException for the first that is not there any more; none is open then */
+    /**
+     * Opens the segments.
+     *
+     * @throws IOException if one no longer exists; all are then closed
+     */
     HeldFiles(Disk disk, List<Segment> segments) throws IOException {
         try {
             for (Segment segment : segments) {
@@ -24,7 +28,7 @@ final class HeldFiles {
         }
     }
 
-    /** A view of an open segment; closing it leaves the segment open. */
+    /** Returns a view of an open segment; closing it leaves the segment open. */
     DiskFile view(long sequence) {
         DiskFile held = bySequence.get(sequence);
         if (held == null) {
@@ -39,7 +43,7 @@ final class HeldFiles {
         }
     }
 
-    /** For reading only. */
+    /** A read-only view of a held file. */
     private record View(DiskFile held) implements DiskFile {
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
@@ -68,7 +72,7 @@ final class HeldFiles {
 
         @Override
         public void close() {
-            // It is read again later.
+            // The file stays open for later reads.
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.quoin.consensus.raft.wal;
 
-/** A segment does not hold what it should at some offset. */
+/** Thrown if a segment is corrupt at some offset. */
 final class LogDamage extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -10,11 +10,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known in memory of the entries in the log: which there are, their terms, about where they lie, and the newest
- * themselves. Written by the log thread and read by another; every method is atomic and short.
+ * The in-memory index of the log: its range, terms, approximate file positions, and a cache of the newest entries. The
+ * log thread writes it while other threads read it, so every method is synchronized and short.
  */
 final class LogIndex {
-    /** So many bytes at most, apart from one record, are read in vain in front of an entry. */
+    /** The maximum number of bytes, plus one record, that a read scans before it reaches its entry. */
     static final int POINT_SPACING = 16 << 10;
 
     private final List<Point> points = new ArrayList<>();
@@ -25,23 +25,23 @@ final class LogIndex {
     private long last;
 
     /**
-     * Where a record of an entry begins. The entries from here to the next point follow each other in one segment.
+     * The file position of an entry. The entries up to the next point are consecutive in the same segment.
      *
-     * @param index of the entry
-     * @param segment in which it lies
-     * @param position of its record
-     * @param crcBefore checksum of the record before
+     * @param index the entry's index
+     * @param segment the segment that holds it
+     * @param position the offset of its record
+     * @param crcBefore the checksum of the previous record
      */
     record Point(long index, OpenSegment segment, long position, int crcBefore) {}
 
-    /** A stretch of entries to be read from a segment: from the one at the point up to, not including, an end. */
+    /** A range of entries in one segment, from a point to an exclusive end index. */
     record Stretch(Point from, long endIndex) {}
 
     LogIndex(long cacheBytes) {
         cache = new EntryCache(cacheBytes);
     }
 
-    /** The log begins, when recovered, with a segment whose next entry had this index. */
+    /** Starts recovery at the first index of the oldest segment. */
     synchronized void beginAt(long firstIndex) {
         last = firstIndex - 1;
         cache.clear(firstIndex);
@@ -67,7 +67,7 @@ final class LogIndex {
         return next != null && next < end;
     }
 
-    /** An entry lies in the log now, and overrides those from its index on. */
+    /** Records a written entry, which replaces any at or after its index. */
     synchronized void placed(long index, long term, EntryType type, @Nullable Point point) {
         override(index);
         if (type.changesMembership()) {
@@ -80,7 +80,7 @@ final class LogIndex {
         last = index;
     }
 
-    /** The same for several at once, which are also kept in memory. */
+    /** Records and caches written entries, which replace any at or after their indexes. */
     synchronized void placed(List<Entry> entries, List<Point> newPoints) {
         override(entries.getFirst().index());
         points.addAll(newPoints);
@@ -95,7 +95,7 @@ final class LogIndex {
         cache.add(entries);
     }
 
-    /** The log begins elsewhere from now on. */
+    /** Moves the start of the log. */
     synchronized void startAt(StartMark mark) {
         if (mark.replaces() || mark.index() > last) {
             points.clear();
@@ -109,12 +109,12 @@ final class LogIndex {
         cache.dropBefore(mark.index() + 1);
     }
 
-    /** The entries up to an index leave the memory; they stay in the log. */
+    /** Evicts the entries up to an index from the cache. They remain in the log. */
     synchronized void uncache(long upTo) {
         cache.dropBefore(upTo + 1);
     }
 
-    /** A segment is gone, and with it all before it. */
+    /** Drops the points of a removed segment and of all earlier segments. */
     synchronized void dropped(OpenSegment segment) {
         int gone = 0;
         while (gone < points.size() && points.get(gone).segment.sequence() <= segment.sequence()) {
@@ -123,12 +123,12 @@ final class LogIndex {
         points.subList(0, gone).clear();
     }
 
-    /** The lowest index that could be read; for a check after recovery. */
+    /** Returns the lowest index that has a file position, for a check after recovery. */
     synchronized long lowestPoint() {
         return points.isEmpty() ? last + 1 : points.getFirst().index;
     }
 
-    /** Where to read an entry, or null when it is in memory. */
+    /** Returns the file range to read for an entry, or null if the entry is cached. */
     synchronized @Nullable Stretch locate(long index, long end) {
         if (cache.holds(index)) {
             return null;
@@ -138,10 +138,7 @@ final class LogIndex {
         return new Stretch(points.get(floor), Math.min(next, end));
     }
 
-    /**
-     * Adds entries from memory to a list, as long as they are there and within a number of bytes; returns what is left
-     * of that.
-     */
+    /** Adds cached entries to a list, up to a size limit. Returns the remaining byte budget. */
     synchronized long addCached(long from, long end, long bytesLeft, List<Entry> target) {
         for (long index = from; index < end && cache.holds(index); index++) {
             Entry entry = cache.get(index);

@@ -1,28 +1,28 @@
 package dev.quoin.consensus.raft.wal;
 
 /**
- * Sizes of the log.
+ * The size settings of the log.
  *
- * @param segmentBytes a segment that has reached this size gets no more batches; it may end beyond by one batch
- * @param growthBytes by how much a segment is extended ahead of what is written to it
- * @param cacheBytes how much of the newest entries is kept in memory
- * @param keptFiles how many segment files there may be before those that the log does not need any more are removed
+ * @param segmentBytes the size at which a segment is closed; it may be exceeded by one batch
+ * @param growthBytes the step by which a segment is extended ahead of writes
+ * @param cacheBytes the size of the cache of recent entries
+ * @param keptFiles the number of segment files above which obsolete ones are deleted
  */
 public record LogOptions(long segmentBytes, int growthBytes, long cacheBytes, int keptFiles) {
-    /** What a node runs with unless told otherwise. */
+    /** The default settings. */
     public static final LogOptions DEFAULT = new LogOptions(64L << 20, 1 << 20, 4L << 20, 5);
 
-    /** The room for new segments that a log with little room keeps back: for entries that free space. */
+    /** Returns the free space that the log reserves on a nearly full volume for entries that free space. */
     public long keptFree() {
         return segmentBytes / 16;
     }
 
-    /** Whether the operator wants to have all files, also when there is no room for them. */
+    /** Returns true if all files must be kept, even if the volume is full. */
     boolean keepsAll() {
         return keptFiles == Integer.MAX_VALUE;
     }
 
-    /** Checks that the sizes make sense. */
+    /** Validates the sizes. */
     public LogOptions {
         if (segmentBytes < SegmentHeader.BYTES || growthBytes < SegmentHeader.BYTES || cacheBytes < 0) {
             throw new IllegalArgumentException("log sizes out of range: segment " + segmentBytes + ", growth "

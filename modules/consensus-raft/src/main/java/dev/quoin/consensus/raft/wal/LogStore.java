@@ -17,10 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member's log on disk. {@link #append}, {@link #install}, {@link #compact} and {@link #flush} belong to one thread,
- * the writer; the other methods may be called by any, and read entries from when they were flushed. Nothing is durable
- * before {@link #flush} says so. After an exception the log must not be used any more: what is on disk is then known
- * only by opening it again.
+ * A member's write-ahead log. Only the writer thread may call {@link #append}, {@link #install}, {@link #compact} and
+ * {@link #flush}. Any thread may call the other methods, and can read entries once they are flushed. Appends are not
+ * durable until {@link #flush} syncs them. After an exception the on-disk state is unknown, and the log must be
+ * reopened before further use.
  */
 public final class LogStore implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogStore.class);
@@ -43,10 +43,10 @@ public final class LogStore implements AutoCloseable {
     }
 
     /**
-     * Opens the log in a folder, or begins one there. All that it then holds is durable.
+     * Opens or creates the log in a directory. All recovered content is durable on return.
      *
-     * @throws ClusterException {@code CORRUPT} naming the file and the offset when it is damaged beyond a torn tail, or
-     *     belongs to another member; {@code IO} when the operating system refuses
+     * @throws ClusterException {@code CORRUPT}, with the file and offset, if the log has damage other than a torn tail
+     *     or belongs to another member; {@code IO} on an I/O error
      */
     public static LogStore open(Disk disk, Path directory, MemberIdentity identity, LogOptions options) {
         SegmentFiles files = new SegmentFiles(disk, directory, identity, options);
@@ -68,8 +68,8 @@ public final class LogStore implements AutoCloseable {
     }
 
     /**
-     * Puts all that the log needs into one new segment, which counts at once. A crash before that leaves the old
-     * segments, and a crash behind it both: the new entries override the old ones.
+     * Rewrites the live log into one new segment, which takes effect atomically. A crash before that leaves the old
+     * segments. A crash after it may leave both, and the new entries then override the old ones.
      */
     private void writeAgain() throws IOException {
         segments.replace(firstIndex(), segment -> {
@@ -94,62 +94,63 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
-    /** Every segment tells where the log begins. */
+    /** Returns the start mark that every new segment repeats. */
     private StartMark carriedStart() {
         StartMark start = index.start();
         return new StartMark(start.index(), start.term(), start.confState(), false);
     }
 
-    /** By which name seals know a member. */
+    /** Returns the owner name that identifies a member in encrypted files. */
     public static String ownerOf(MemberIdentity identity) {
         return OpenSegment.ownerOf(identity);
     }
 
-    /** Whether nothing was ever written. */
+    /** Returns true if nothing was ever written. */
     public boolean isEmpty() {
         return lastIndex() == 0 && latest.isEmpty();
     }
 
-    /** The latest hard state given to {@link #append}, or recovered. */
+    /** Returns the latest hard state given to {@link #append}, or recovered. */
     public HardState hardState() {
         return latest;
     }
 
-    /** The lowest index that can be read; one more than the last, if there are no entries. */
+    /** Returns the lowest readable index, or the last index plus 1 if there are no entries. */
     public long firstIndex() {
         return index.start().index() + 1;
     }
 
-    /** The highest index in the log; {@code firstIndex() - 1} if there are no entries. */
+    /** Returns the highest index in the log; {@code firstIndex() - 1} if there are no entries. */
     public long lastIndex() {
         return index.lastIndex();
     }
 
-    /** The configuration as of the entry before the first one. */
+    /** Returns the configuration as of the entry before the first one. */
     public ConfState confState() {
         return index.start().confState();
     }
 
-    /** The term of an entry from {@code firstIndex() - 1} to {@code lastIndex()}, else -1. Never reads the disk. */
+    /**
+     * Returns the term of an entry from {@code firstIndex() - 1} to {@code lastIndex()}, else -1. Never reads the disk.
+     */
     public long term(long at) {
         return index.term(at);
     }
 
-    /** The size of all segment files. */
+    /** Returns the size of all segment files. */
     public long bytes() {
         return segments.bytes();
     }
 
-    /** What its volume can still take. */
+    /** Returns the free space on the log's volume. */
     public long room() {
         return segments.room();
     }
 
     /**
-     * Reads entries, from memory if they are new enough.
+     * Reads entries, from memory if they are cached.
      *
-     * @return at least one, and no more than fit into a number of bytes otherwise; null if the first one has been cut
-     *     off
+     * @return the entries up to the size limit, but at least one; null if the first one was compacted
      * @throws ClusterException {@code CORRUPT} or {@code IO}
      */
     public @Nullable List<Entry> entries(long from, long end, long maxBytes) {
@@ -190,11 +191,9 @@ public final class LogStore implements AutoCloseable {
     }
 
     /**
-     * Takes entries, and a hard state if there is a new one. A mere advance of the commit index is not written before
-     * something else is.
+     * Appends entries and an optional new hard state. A commit index advance alone is deferred until the next write.
      *
-     * @param entries may be empty; the first one overrides those from its index on, and follows the one before without
-     *     a gap
+     * @param entries may be empty; must not leave a gap, and replaces any entries at or after its first index
      */
     public void append(List<Entry> entries, @Nullable HardState state) {
         try {
@@ -205,7 +204,8 @@ public final class LogStore implements AutoCloseable {
             if (!entries.isEmpty()) {
                 writeEntries(entries);
             }
-            // Behind the entries, so that whatever a crash keeps, the commit index never lies beyond the log.
+            // Write the hard state after the entries, so that a crash never leaves a commit index past the end of the
+            // log.
             if (latest.term() != written.term() || latest.vote() != written.vote() || !entries.isEmpty()) {
                 writeHardState();
             }
@@ -214,7 +214,7 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
-    /** Replaces all entries by a state that came from another member, and makes that durable. */
+    /** Durably replaces all entries with a snapshot from another member. */
     public void install(Snapshot snapshot) {
         try {
             startAt(new StartMark(snapshot.index(), snapshot.term(), snapshot.confState(), true));
@@ -228,8 +228,8 @@ public final class LogStore implements AutoCloseable {
     }
 
     /**
-     * Forgets the entries up to an index, which the state machine does not need to start again. Segments that hold no
-     * others leave the log; the newest of them stay to be looked at.
+     * Discards the entries up to an index, which the state machine must no longer need for a restart. Segments without
+     * later entries become obsolete; the newest of them are kept for inspection.
      *
      * @param confState the configuration as of that index
      */
@@ -252,7 +252,7 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
-    /** Writes all that was taken; with a sync, it is durable afterwards. */
+    /** Writes all buffered records, and makes them durable if {@code sync} is set. */
     public void flush(boolean sync) {
         try {
             segments.tail().flush(sync);
@@ -261,7 +261,7 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
-    /** Writes the commit index if it advanced, without a sync, so that who reads the files sees it. */
+    /** Writes an advanced commit index without a sync, so that external readers of the files see it. */
     public void flushCommit() {
         try {
             writeHardState();

@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The volume of a log, which may become full. Then the segments go that are only kept to be looked at, and a write that
- * found no room is tried again. Before that, a log with little room keeps less: its segments are smaller, so that what
- * is compacted away gives space back sooner. For the writer.
+ * Handles low free space on the log's volume. When space is low, segments are smaller, so that compaction frees space
+ * sooner. When the volume is full, obsolete segments are deleted and the failed write is retried. Owned by the writer
+ * thread.
  */
 final class LogVolume {
-    /** Room for so many whole segments is plenty. */
+    /** Space is low if fewer than this many full segments fit. */
     private static final int PLENTY = 4;
 
     private static final int SMALLER = 32;
@@ -26,25 +26,25 @@ final class LogVolume {
         this.options = options;
     }
 
-    /** Looks how much room there is; when the log takes some, and when it could give some back. */
+    /** Checks the free space. Called when the log grows and when it could shrink. */
     void look() {
         tight = disk.room(directory) < PLENTY * options.segmentBytes();
     }
 
-    /** The size at which a segment is closed. */
+    /** Returns the size at which a segment is closed. */
     long segmentBytes() {
         return tight ? options.segmentBytes() / SMALLER : options.segmentBytes();
     }
 
-    /** How many files there may be before those go that the log does not need. */
+    /** Returns the number of files above which obsolete segments are deleted. */
     int keptFiles() {
         return tight && !options.keepsAll() ? 0 : options.keptFiles();
     }
 
     /**
-     * After a write that failed: returns when it is to be tried again.
+     * Waits and frees space after a failed write. Returns when the write should be retried.
      *
-     * @throws IOException the failure, when it was not for lack of room
+     * @throws IOException the given failure, if it was not caused by a full volume
      */
     void makeRoom(IOException failure) throws IOException {
         if (!disk.awaitRoom(directory, failure)) {

@@ -32,12 +32,12 @@ final class OpenSegment {
         return segment.firstIndex();
     }
 
-    /** What record checks in this segment are salted with. */
+    /** Returns the salt for this segment's record header checks. */
     int salt() {
         return header.crc();
     }
 
-    /** By which the data of its entries is encrypted; null where it is in clear. */
+    /** Returns the cipher for this segment's entry data, or null if it is unencrypted. */
     @Nullable
     Seal seal() {
         return seal;
@@ -47,23 +47,23 @@ final class OpenSegment {
         seal = ofSegment;
     }
 
-    /** Opens the seal that its first record tells of. */
+    /** Opens the cipher described by the segment's first record. */
     void openSeal(Sealing sealing, byte[] told) throws IOException {
         seal = sealing.open(segment.path(), told, ownerOf(header.identity()));
     }
 
-    /** How seals know a member. */
+    /** Returns the owner name that identifies a member in encrypted files. */
     static String ownerOf(MemberIdentity identity) {
         return "cluster %x member %x".formatted(identity.clusterId(), identity.memberId());
     }
 
-    /** Whether what the operator wants of new segments is true of this one. */
+    /** Returns true if this segment matches the current encryption settings. */
     boolean fits(Sealing sealing) {
         Seal own = seal;
         return sealing.isOn() ? own != null && own.isCurrent() : own == null;
     }
 
-    /** The size of the file. */
+    /** Returns the size of the file. */
     long bytes() {
         return bytes;
     }

@@ -2,13 +2,16 @@ package dev.quoin.consensus.raft.wal;
 
 import org.jspecify.annotations.Nullable;
 
-/** Decides for which entries, in the order of their records, the place is remembered. */
+/** Selects the entries whose file positions are indexed. Entries must be passed in record order. */
 final class PointPlan {
     private @Nullable OpenSegment segment;
     private long lastIndex;
     private long lastPosition;
 
-    /** The point for an entry, or null when it is close enough behind the last one and follows it without a break. */
+    /**
+     * Returns a point for an entry, or null if the entry is consecutive with the previous one and close to the last
+     * point.
+     */
     LogIndex.@Nullable Point next(long index, OpenSegment in, long position, int crcBefore) {
         boolean continues = in == segment && index == lastIndex + 1;
         segment = in;
@@ -20,7 +23,7 @@ final class PointPlan {
         return new LogIndex.Point(index, in, position, crcBefore);
     }
 
-    /** The next entry needs a point of its own. */
+    /** Forces a new point for the next entry. */
     void interrupt() {
         segment = null;
     }

@@ -19,9 +19,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log looked at from outside, beside its owner or without one: what {@link Recovery} would find, with nothing mended,
- * and what is left of the time before. A first walk learns where the valid entries lie, so that those that were
- * overridden are left out; then they are read in the order of their indexes.
+ * A read-only view of a log, usable while its owner runs. It shows the entries that {@link Recovery} would find,
+ * without repairs, and those in retained obsolete segments. A first pass locates the valid entries, which excludes
+ * overwritten ones; they are then read in index order.
  */
 public final class ReadOnlyLog implements LogReader {
     private static final int WINDOW_BYTES = 256 << 10;
@@ -35,9 +35,9 @@ public final class ReadOnlyLog implements LogReader {
     private HardState state = HardState.EMPTY;
     private @Nullable ClusterException damage;
 
-    /** Reads which members an entry changes. */
+    /** Decodes the membership changes in an entry. */
     public interface ChangeReader {
-        /** The changes in an entry; empty for one that holds no changes, or is damaged. */
+        /** Returns the changes in an entry; empty if it has none or is corrupt. */
         List<MemberChange> changesIn(Entry entry);
     }
 
@@ -49,9 +49,9 @@ public final class ReadOnlyLog implements LogReader {
     }
 
     /**
-     * Opens the log in a folder.
+     * Opens the log in a directory.
      *
-     * @throws ClusterException {@code IO} when there is none, or its files cannot be read
+     * @throws ClusterException {@code IO} if there is no log or its files cannot be read
      */
     public static ReadOnlyLog open(Disk disk, Path directory, ChangeReader changes) {
         try {
@@ -111,8 +111,8 @@ public final class ReadOnlyLog implements LogReader {
     }
 
     /**
-     * What the owner wrote between two looks at the tail resembles damage: something follows where nothing was. Then
-     * there is a record by now, and the log is shown as it was before that.
+     * Checks the tail, allowing for a concurrent writer. A write between two reads looks like corruption, because data
+     * follows a gap. If a valid record has now filled the gap, the log is shown as it was before that write.
      */
     private void judgeTail(OpenSegment tail, SegmentInput in, SegmentScanner scanner) throws IOException, LogDamage {
         try {

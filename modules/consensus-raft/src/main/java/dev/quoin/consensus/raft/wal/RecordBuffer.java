@@ -5,8 +5,8 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
- * Collects records for one write. The last record stays unfinished until it is known whether a sync follows it. Used by
- * one thread.
+ * Buffers records for one write. The last record stays unfinished until it is known whether a sync follows it. Not
+ * thread-safe.
  */
 final class RecordBuffer {
     /** A batch beyond this is written in several parts, still followed by one sync. */
@@ -20,7 +20,7 @@ final class RecordBuffer {
     private int epoch;
     private int unfinishedAt = -1;
 
-    /** Goes on behind a record, whose checksum is given, in a segment. The buffer must be empty. */
+    /** Continues the checksum chain after a record in a segment. The buffer must be empty. */
     void continueFrom(int segmentSalt, int lastCrc, int nextEpoch) {
         salt = segmentSalt;
         chain = lastCrc;
@@ -36,9 +36,9 @@ final class RecordBuffer {
     }
 
     /**
-     * Begins a record.
+     * Starts a record.
      *
-     * @return where its body has to be put, all of it, before anything else happens here
+     * @return the buffer into which the caller must put the whole body before any other call
      */
     ByteBuffer begin(byte type, int bodyBytes) {
         finish((byte) 0);
@@ -53,17 +53,17 @@ final class RecordBuffer {
         return buffer;
     }
 
-    /** The checksum of the record before the unfinished one. */
+    /** Returns the checksum of the record before the unfinished one. */
     int chain() {
         return chain;
     }
 
-    /** Whether the buffer, but for its unfinished record, should be written now. */
+    /** Returns true if the finished records should be written now. */
     boolean isFull() {
         return unfinishedAt >= WRITE_BYTES;
     }
 
-    /** The finished records, from position to limit. After they are written, {@link #removeFinished} is due. */
+    /** Returns the finished records, from position to limit. Call {@link #removeFinished} after writing them. */
     ByteBuffer finished() {
         return view.clear().limit(unfinishedAt < 0 ? buffer.position() : unfinishedAt);
     }
@@ -79,14 +79,12 @@ final class RecordBuffer {
         }
     }
 
-    /**
-     * Completes the last record; after it, either a sync follows, or the epoch goes on. Returns whether there was one.
-     */
+    /** Finishes the last record and marks whether a sync follows it. Returns false if no record was unfinished. */
     boolean finish(boolean syncFollows) {
         return finish(syncFollows ? RecordHeader.FLAG_SYNC_FOLLOWS : 0);
     }
 
-    /** The sync succeeded. */
+    /** Starts the next epoch after a successful sync. */
     void nextEpoch() {
         epoch++;
     }

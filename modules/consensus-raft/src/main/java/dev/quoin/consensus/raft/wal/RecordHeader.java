@@ -2,7 +2,7 @@ package dev.quoin.consensus.raft.wal;
 
 import java.util.zip.CRC32C;
 
-/** The fixed part of a record: where its fields lie, and how they are checked before the length is believed. */
+/** The layout of the fixed record header, and the check that validates it before its length is trusted. */
 final class RecordHeader {
     static final int BYTES = 16;
 
@@ -13,20 +13,20 @@ final class RecordHeader {
     static final int FLAGS_AT = 13;
     static final int CHECK_AT = 14;
 
-    /** An entry's type is this plus the code of the entry type. */
+    /** The record type of an entry is this value plus the code of its entry type. */
     static final byte ENTRY = 1;
 
     static final byte LAST_ENTRY_TYPE = 3;
     static final byte HARD_STATE = 16;
     static final byte START = 17;
 
-    /** From which the seal of a segment's entries is opened; its first record, where there is one. */
+    /** The record that holds the encryption header. It is the first record of an encrypted segment. */
     static final byte SEAL = 18;
 
-    /** The writer syncs right after this record, and counts the epoch up when that has succeeded. */
+    /** Set if the writer syncs right after this record. The epoch increments once the sync succeeds. */
     static final byte FLAG_SYNC_FOLLOWS = 1;
 
-    /** Index and term in front of an entry's data. */
+    /** The size of the index and term that precede an entry's data. */
     static final int ENTRY_PREFIX = 16;
 
     private RecordHeader() {}
@@ -40,10 +40,10 @@ final class RecordHeader {
     }
 
     /**
-     * What belongs into the check field of a header.
+     * Computes the check field of a header.
      *
-     * @param crc has taken in the fields from the length on to the check
-     * @param salt of the segment, so that a copy of another log does not pass
+     * @param crc the CRC of the fields from the length up to the check field
+     * @param salt the segment's salt, which makes records copied from another log fail the check
      */
     static short check(CRC32C crc, int salt) {
         int value = (int) crc.getValue() ^ salt;

@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Opens a log: walks through all segments, checks every record, learns where entries lie, and mends what a crash left
- * at the very end.
- */
+/** Opens a log: scans all segments, verifies every record, indexes the entries, and repairs a torn tail. */
 final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
     private static final int WINDOW_BYTES = 256 << 10;
@@ -46,9 +43,9 @@ final class Recovery {
     }
 
     /**
-     * Reads what there is, or begins a new log. All that is there afterwards is durable.
+     * Recovers the log, or creates a new one. All content is durable on return.
      *
-     * @throws ClusterException naming the file and the offset of damage
+     * @throws ClusterException with the file and offset if the log is corrupt
      */
     TailWriter run() throws IOException {
         List<Segment> found = files.find();
@@ -72,8 +69,8 @@ final class Recovery {
     }
 
     /**
-     * A crash may have undone the removal of some segments. What lies before a gap is such a remain, if the rest is
-     * complete.
+     * Returns the position of the first segment after the last sequence gap. A crash can undo the deletion of segments,
+     * so those before a gap are leftovers, provided that the rest is complete.
      */
     static int beginOfRow(List<Segment> found) {
         int begin = found.size() - 1;
@@ -154,8 +151,8 @@ final class Recovery {
     }
 
     /**
-     * After a failed sync the operating system may show what never reached the disk, and take it for clean: only
-     * writing it anew helps.
+     * Rewrites a range. After a failed sync the page cache can hold data that never reached the disk but is marked
+     * clean, so another sync alone would not persist it.
      */
     private static void writeAgain(DiskFile file, SegmentInput in, long from, long end) throws IOException {
         for (long at = from; at < end; at += WINDOW_BYTES) {

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Takes in the records of all segments in order, and so learns what the log holds. */
+/** Replays the records of all segments in order to rebuild the log's index and hard state. */
 final class Replay {
     private final Sealing sealing;
     private final LogIndex index;
@@ -20,7 +20,11 @@ final class Replay {
     private long lowest;
     private long epochBegin;
 
-    /** @param withPast whether entries count that the log does not need any more, where there are some */
+    /**
+     * Creates a replay.
+     *
+     * @param withPast whether to include compacted entries that are still on disk
+     */
     Replay(Sealing sealing, LogIndex index, long firstIndex, boolean withPast) {
         this.sealing = sealing;
         this.index = index;
@@ -29,22 +33,22 @@ final class Replay {
         index.beginAt(firstIndex);
     }
 
-    /** The latest hard state. */
+    /** Returns the latest hard state. */
     HardState hardState() {
         return hardState;
     }
 
-    /** Where, in the last segment, the records begin that no later sync is known to have covered. */
+    /** Returns the offset in the last segment of the first record that is not known to be synced. */
     long epochBegin() {
         return epochBegin;
     }
 
-    /** Whether all entries behind the beginning of the log are there. */
+    /** Returns true if all entries after the start mark are present. */
     boolean reachesBeginning() {
         return lowest <= start.index() + 1;
     }
 
-    /** Takes in all valid records of a segment, and returns where that ended. */
+    /** Replays all valid records of a segment and returns the scanner, positioned at their end. */
     SegmentScanner takeIn(OpenSegment segment, SegmentInput in) throws IOException, LogDamage {
         SegmentScanner scanner = new SegmentScanner(in, segment.salt(), SegmentHeader.BYTES, segment.salt());
         epochBegin = SegmentHeader.BYTES;
@@ -99,7 +103,7 @@ final class Replay {
                 points.next(entryIndex, segment, scanner.position(), scanner.crcBefore()));
     }
 
-    /** Every segment repeats the mark that was in force when it began. */
+    /** Applies a start mark if it is newer. Every segment repeats the mark that was current at its creation. */
     private void start(StartMark mark) {
         if (mark.index() > start.index()) {
             start = mark;

@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A segment file, as its name tells.
+ * A segment file, as described by its name.
  *
- * @param path of the file
- * @param sequence one more than that of the segment before
- * @param firstIndex that the next entry had when the segment was begun
+ * @param path the file
+ * @param sequence the previous segment's sequence number plus 1
+ * @param firstIndex the next entry index at the time the segment was created
  */
 record Segment(Path path, long sequence, long firstIndex) {
     private static final Pattern NAME = Pattern.compile("([0-9a-f]{16})-([0-9a-f]{16})\\.(log|old)");
@@ -21,7 +21,7 @@ record Segment(Path path, long sequence, long firstIndex) {
         return new Segment(directory.resolve(name), sequence, firstIndex);
     }
 
-    /** The segment whose file this is, whether the log still needs it or not; null for other files. */
+    /** Parses the name of a live or obsolete segment. Returns null for other files. */
     static @Nullable Segment parse(Path path) {
         Matcher name = NAME.matcher(String.valueOf(path.getFileName()));
         if (!name.matches()) {
@@ -30,12 +30,12 @@ record Segment(Path path, long sequence, long firstIndex) {
         return new Segment(path, Long.parseUnsignedLong(name.group(1), 16), Long.parseUnsignedLong(name.group(2), 16));
     }
 
-    /** Whether the log still needs it. */
+    /** Returns true if the log still needs this segment. */
     boolean isLive() {
         return path.toString().endsWith(LIVE);
     }
 
-    /** Its name once the log does not need it any more. */
+    /** Returns the path that a segment gets when it becomes obsolete. */
     static Path retired(Path path) {
         String name = path.getFileName().toString();
         return path.resolveSibling(name.substring(0, name.length() - LIVE.length()) + "old");

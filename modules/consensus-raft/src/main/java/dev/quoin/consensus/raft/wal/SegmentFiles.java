@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Creates, finds and removes segment files in the log's folder. */
+/** Creates, finds and removes segment files in the log's directory. */
 final class SegmentFiles {
     private static final String UNFINISHED = "next.tmp";
 
@@ -37,7 +37,7 @@ final class SegmentFiles {
         return directory;
     }
 
-    /** Over a file of the log, for who appends to it. */
+    /** Creates a writer that appends to a segment. */
     TailWriter writer(OpenSegment segment, DiskFile file, RecordBuffer records, long end) {
         return new TailWriter(segment, file, volume, options.growthBytes(), records, end);
     }
@@ -50,13 +50,13 @@ final class SegmentFiles {
         return identity;
     }
 
-    /** All segments that the log needs, oldest first. A segment that was not finished is removed. */
+    /** Returns the live segments, oldest first, and deletes an unfinished one. */
     List<Segment> find() throws IOException {
         disk.delete(directory.resolve(UNFINISHED));
         return list(disk, directory).stream().filter(Segment::isLive).toList();
     }
 
-    /** All segments that have their names, oldest first, also those that are kept to be looked at. */
+    /** Returns all live and obsolete segments, oldest first. */
     static List<Segment> list(Disk disk, Path directory) throws IOException {
         List<Segment> found = new ArrayList<>();
         for (Path path : disk.list(directory)) {
@@ -69,14 +69,14 @@ final class SegmentFiles {
         return found;
     }
 
-    /** Writes what a segment begins with. */
+    /** Writes the initial records of a segment. */
     interface Content {
         void write(TailWriter segment) throws IOException;
     }
 
     /**
-     * Begins a segment with all that is needed to read the log from there on. It gets its name only when its content is
-     * durable, and counts only when its name is.
+     * Creates a segment with everything needed to read the log from there on. The file is renamed only after its
+     * content is durable, and belongs to the log only after the rename is durable.
      */
     TailWriter create(long sequence, long firstIndex, RecordBuffer records, Content content) throws IOException {
         Sealing sealing = disk.sealing();
@@ -115,9 +115,9 @@ final class SegmentFiles {
     }
 
     /**
-     * Takes segments out of the log, oldest first. After a crash any of them may be there again.
+     * Marks segments as obsolete, oldest first. A crash may bring any of them back.
      *
-     * @param kept how many files there may be in all; the oldest that the log does not need go first
+     * @param kept the limit on the total number of files; the oldest obsolete ones are deleted first
      */
     void retire(List<OpenSegment> segments, int kept) throws IOException {
         for (OpenSegment segment : segments) {

@@ -8,20 +8,20 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first bytes of a segment.
+ * The header of a segment.
  *
- * @param version of the format
- * @param previousCrc of the last record of the segment before, 0 in the first
- * @param identity whose log it is
- * @param sequence of the segment, from 1
- * @param firstIndex that the next entry had when the segment was begun
- * @param crc of all the others; the first record and all header checks of the segment build on it
+ * @param version the format version
+ * @param previousCrc the checksum of the previous segment's last record; 0 in the first segment
+ * @param identity the member that owns the log
+ * @param sequence the sequence number, starting at 1
+ * @param firstIndex the next entry index at the time the segment was created
+ * @param crc the checksum of the other fields; seeds the first record's checksum and all header checks of the segment
  */
 record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long sequence, long firstIndex, int crc) {
     static final int BYTES = 64;
     static final int VERSION = 1;
 
-    /** A segment whose entries are encrypted; its first record tells the key. */
+    /** The version of a segment with encrypted entries. Its first record identifies the key. */
     static final int SEALED_VERSION = 2;
 
     private static final long MAGIC = 0x474f4c4e494f5551L; // "QUOINLOG"
@@ -46,7 +46,11 @@ record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long
         return bytes.putInt(CRC_AT, crc).array();
     }
 
-    /** @throws IllegalArgumentException saying what is wrong with the bytes */
+    /**
+     * Decodes a header.
+     *
+     * @throws IllegalArgumentException if the bytes are not a valid header
+     */
     static SegmentHeader decode(byte[] header) {
         ByteBuffer bytes = ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN);
         if (bytes.getLong() != MAGIC) {
@@ -79,10 +83,10 @@ record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long
     }
 
     /**
-     * Checks that this is the header of a segment.
+     * Checks that this header matches the file name and continues the checksum chain.
      *
-     * @param segment as its name tells
-     * @param chain the checksum of the last record of the segment before, null where there is none
+     * @param segment the segment as described by its name
+     * @param chain the checksum of the previous segment's last record, or null if there is none
      */
     void checkPlace(Segment segment, @Nullable Integer chain) throws LogDamage {
         if (sequence != segment.sequence() || firstIndex != segment.firstIndex()) {

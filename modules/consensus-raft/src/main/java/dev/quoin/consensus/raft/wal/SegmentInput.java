@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** Reads a segment through a window of memory that moves along with what is asked for. For one thread. */
+/** Reads a segment through a sliding buffer. Not thread-safe. */
 final class SegmentInput {
     private static final byte[] ZEROS = new byte[8192];
 
@@ -27,15 +27,14 @@ final class SegmentInput {
         return size;
     }
 
-    /** Brings a range that lies within the file into the window, and returns where in {@link #bytes} it begins. */
+    /** Loads a range of the file and returns its offset in {@link #bytes}. */
     int load(long position, int length) throws IOException {
         if (position < windowAt || position + length > windowAt + window.limit()) {
             if (length > window.capacity()) {
                 window = allocate(Math.max(length, 2 * window.capacity()));
             }
             window.clear().limit((int) Math.min(window.capacity(), size - position));
-            // A file that another process has sealed meanwhile is shorter; what was asked for may be there all the
-            // same.
+            // Another process may have closed and truncated the segment meanwhile. The requested range may still exist.
             window.limit(file.read(window, position));
             if (window.limit() < length) {
                 window.limit(0);
@@ -46,7 +45,7 @@ final class SegmentInput {
         return (int) (position - windowAt);
     }
 
-    /** What {@link #load} has loaded. Only absolute reads; the next load changes it. */
+    /** Returns the buffer filled by {@link #load}. Use only absolute reads; the next load invalidates it. */
     ByteBuffer bytes() {
         return window;
     }
@@ -58,7 +57,7 @@ final class SegmentInput {
         return copy;
     }
 
-    /** The CRC of a record, given the one before it. */
+    /** Computes a record's CRC, chained to that of the previous record. */
     int recordCrc(long position, int bodyLength, int previousCrc) throws IOException {
         int at = load(position, RecordHeader.BYTES + bodyLength);
         int stored = window.getInt(at);
@@ -69,7 +68,7 @@ final class SegmentInput {
         return (int) crc.getValue();
     }
 
-    /** Whether the check field of the header at a position fits the others. */
+    /** Returns true if the header at a position has a valid check field. */
     boolean headerFits(long position, int salt) throws IOException {
         int at = load(position, RecordHeader.BYTES);
         crc.reset();
@@ -77,7 +76,7 @@ final class SegmentInput {
         return RecordHeader.check(crc, salt) == window.getShort(at + RecordHeader.CHECK_AT);
     }
 
-    /** The first position from a given one on whose byte is not zero, or the given end. */
+    /** Returns the position of the first non-zero byte in {@code [from, end)}, or {@code end} if there is none. */
     long skipZeros(long from, long end) throws IOException {
         for (long at = from; at < end; ) {
             int length = (int) Math.min(ZEROS.length, end - at);

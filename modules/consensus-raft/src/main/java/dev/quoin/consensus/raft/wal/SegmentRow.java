@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The segments of a log from the oldest to the one that is written to. For the writer; {@link #bytes} and {@link #tail}
- * may be called by any thread.
+ * The live segments of a log, oldest first. Owned by the writer thread; any thread may call {@link #bytes} and
+ * {@link #tail}.
  */
 final class SegmentRow {
     private final SegmentFiles files;
@@ -19,7 +19,11 @@ final class SegmentRow {
     private volatile TailWriter tail;
     private volatile long closedBytes;
 
-    /** @param segments as they were recovered, of which the tail is the last */
+    /**
+     * Creates the list.
+     *
+     * @param segments the recovered segments, ending with the tail
+     */
     SegmentRow(
             SegmentFiles files,
             LogOptions options,
@@ -34,27 +38,27 @@ final class SegmentRow {
         countBytes();
     }
 
-    /** The segment that is written to. */
+    /** Returns the writer of the active segment. */
     TailWriter tail() {
         return tail;
     }
 
-    /** The size of all files. */
+    /** Returns the size of all files. */
     long bytes() {
         return closedBytes + tail.segment().bytes();
     }
 
-    /** What the volume can still take. */
+    /** Returns the free space on the log's volume. */
     long room() {
         return files.disk().room(files.directory());
     }
 
-    /** How many are not written to any more. */
+    /** Returns the number of closed segments. */
     int closed() {
         return segments.size() - 1;
     }
 
-    /** Whether the next batch belongs in a new segment. */
+    /** Returns true if the next batch belongs in a new segment. */
     boolean isFull() {
         return tail.nextPosition() >= files.volume().segmentBytes() && records.isEmpty();
     }

@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Hands work to an agent in order; what its inbox does not take now waits here. Used by one thread, which bounds what
- * it hands over.
+ * Passes work to an agent in order, and buffers it while the agent's inbox is full. Used by one thread, which must
+ * bound the amount of work.
  */
 public final class Handover {
     private final Agent agent;
@@ -24,12 +24,12 @@ public final class Handover {
         }
     }
 
-    /** Sets whether all work waits here. */
+    /** Sets whether all work is held back from the agent. */
     void hold(boolean on) {
         held = on;
     }
 
-    /** Tries again; to be called whenever the agent has reported something. */
+    /** Retries the buffered work. Must be called whenever the agent reports progress. */
     public void resume() {
         while (!held && !waiting.isEmpty() && agent.offerNext(waiting.peek())) {
             waiting.remove();

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the raft thread hands to the log thread. Work that neither needs the disk nor waits for it is done here and
- * wakes nobody: a mere advance of the commit index is kept until something else is written. Lives on the raft thread.
+ * Queues requests for the log thread. A request that needs no disk write completes here without waking that thread, and
+ * a commit index advance is deferred until the next write. Owned by the raft thread.
  */
 public final class LogQueue {
     /** Several times the appends that a leader has in flight to one follower. */
@@ -29,7 +29,9 @@ public final class LogQueue {
         this.writer = writer;
     }
 
-    /** Returns the answers that may leave at once; the log thread gives the others. */
+    /**
+     * Queues a log write. Returns the responses that can be delivered immediately; the log thread delivers the rest.
+     */
     public List<Message> add(StorageAppend work) {
         if (!needsDisk(work) && (underWay == 0 || isPromised(work.responses()))) {
             unwritten = work.hardState() == null ? unwritten : work.hardState();
@@ -48,17 +50,20 @@ public final class LogQueue {
         return work.mustSync() || !work.entries().isEmpty() || work.snapshot() != null;
     }
 
-    /** The algorithm asks with each piece of work to be told what is durable, also for what it has asked already. */
+    /**
+     * Returns true if the responses are empty or repeat the last queued one. The algorithm requests a durability report
+     * with every write, even if it has already requested the same report.
+     */
     private boolean isPromised(List<Message> answers) {
         return answers.isEmpty() || (answers.size() == 1 && answers.getFirst().equals(lastPromised));
     }
 
-    /** The log thread has done so many pieces of work. */
+    /** Records that the log thread has completed this many requests. */
     public void written(int pieces) {
         underWay -= pieces;
     }
 
-    /** Whether the log thread has work that it has not reported as done. */
+    /** Returns true if the log thread has work that it has not reported as done. */
     public boolean isWriting() {
         return underWay > 0;
     }
@@ -93,7 +98,7 @@ public final class LogQueue {
         toLog.hold(on);
     }
 
-    /** Hands over what did not fit before. */
+    /** Retries work that did not fit into an inbox earlier. */
     public void resume() {
         toLog.resume();
     }

@@ -16,7 +16,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the log: all that is waiting at once, one sync, then the answers. Lives on the log thread. */
+/**
+ * Writes the log with group commit: appends all queued requests, syncs once, then delivers the responses. Owned by the
+ * log thread.
+ */
 public final class LogWriter {
     private final LogStore log;
     private final long ownId;
@@ -33,17 +36,17 @@ public final class LogWriter {
     private boolean mustSync;
     private int taken;
 
-    /** Hears of what is durable, on the log thread. */
+    /** Receives durability reports on the log thread. */
     public interface Reports {
-        /** So many pieces of work are done; with the answers for this member's raft thread. */
+        /** Reports the number of completed requests, with the responses for the raft thread. */
         void written(int pieces, List<Message> answers);
     }
 
     /**
-     * For a log.
+     * Creates a writer.
      *
-     * @param peers takes answers for other members, once what they answer is durable
-     * @param reports takes those for this member's raft thread, also when there are none
+     * @param peers receives responses for other members after the state they depend on is durable
+     * @param reports receives the responses for the raft thread after every batch, even if there are none
      */
     public LogWriter(Host host, LogStore log, long ownId, Consumer<PeerMessage> peers, Reports reports) {
         this.clock = host.clock();
@@ -65,7 +68,11 @@ public final class LogWriter {
         this.reports = reports;
     }
 
-    /** @param state to remember from now on, or null if it did not change */
+    /**
+     * Adds a request to the current batch.
+     *
+     * @param state the hard state to persist, or null if unchanged
+     */
     public void take(StorageAppend work, @Nullable HardState state) {
         taken++;
         mustSync |= work.mustSync();
@@ -83,7 +90,7 @@ public final class LogWriter {
         }
     }
 
-    // Nobody else writes the volatile count.
+    // Only the log thread writes the volatile counter.
     @SuppressWarnings("NonAtomicVolatileUpdate")
     private void append(List<Entry> entries, @Nullable HardState state) {
         if (entries.isEmpty()) {
@@ -100,7 +107,7 @@ public final class LogWriter {
         writtenBytes += bytes;
     }
 
-    /** Nothing more is waiting just now. */
+    /** Flushes the batch and delivers its responses. Called when the inbox is empty. */
     public void endBatch() {
         if (taken == 0) {
             return;
@@ -118,12 +125,12 @@ public final class LogWriter {
         reports.written(pieces, report);
     }
 
-    /** Returns a counter that rises with each append and each sync. Any thread. */
+    /** Returns a counter that rises with each append and each sync. Thread-safe. */
     long progress() {
         return steps.get();
     }
 
-    /** Returns the payload size of all entries made durable since the start. Any thread. */
+    /** Returns the payload size of all entries made durable since the start. Thread-safe. */
     long durableBytes() {
         return durableBytes;
     }
@@ -138,7 +145,11 @@ public final class LogWriter {
         syncs.observeNanos(clock.nanoTime() - begun);
     }
 
-    /** @param state with a commit index that was not worth a write of its own, or null */
+    /**
+     * Writes a deferred commit index.
+     *
+     * @param state the hard state with that index, or null
+     */
     public void flushCommit(@Nullable HardState state) {
         if (state != null) {
             log.append(List.of(), state);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The log and the state machine's snapshots, as the algorithm reads them. */
+/** Adapts the log and the state machine's snapshots to the algorithm's storage interface. */
 public final class RaftStorage implements Storage {
     private final LogStore log;
     private final EntryLoader loader;

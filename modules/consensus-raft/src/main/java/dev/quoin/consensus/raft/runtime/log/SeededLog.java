@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Begins the log of a member whose state comes from elsewhere, as if it had been installed from a snapshot. */
+/** Creates the log of a member with imported state, as if that state had been installed from a snapshot. */
 public final class SeededLog {
     private static final int BATCH_BYTES = 1 << 20;
 
@@ -64,7 +64,7 @@ public final class SeededLog {
                         Reason.CORRUPT, "entry " + entry.index() + " follows where " + expected + " is next");
             }
             if (entry.index() < expected && !batch.isEmpty()) {
-                // It overrides what came before, which only the first of a batch may do.
+                // This entry overwrites earlier ones, which only the first entry of a batch may do.
                 log.append(batch, null);
                 batch.clear();
             }
@@ -77,7 +77,7 @@ public final class SeededLog {
         log.flush(false);
     }
 
-    /** Changes are encoded anew: their bytes in the log that they come from are that engine's own. */
+    /** Converts an entry. Membership changes are re-encoded, because their bytes are specific to the source engine. */
     private static Entry encode(LoggedEntry entry) {
         if (entry.kind() == LoggedEntry.Kind.COMMAND) {
             return new Entry(entry.term(), entry.index(), EntryType.NORMAL, entry.data());

@@ -1,4 +1,4 @@
-/** The log thread, what is handed to it, and the log as the algorithm reads it. */
+/** The log thread, its queue, and the algorithm's view of the log. */
 @NullMarked
 package dev.quoin.consensus.raft.runtime.log;
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which configuration was in force at which index, as far back as the log may be cut. Lives on the raft thread. */
+/** The active configuration at each index to which the log may still be compacted. Owned by the raft thread. */
 public final class ConfHistory {
     private final TreeMap<Long, ConfState> since = new TreeMap<>();
 
@@ -13,13 +13,13 @@ public final class ConfHistory {
         since.put(index, state);
     }
 
-    /** The configuration as of an applied index, or null if it lies further back than is known. */
+    /** Returns the configuration at an applied index, or null if the history does not reach back that far. */
     public @Nullable ConfState at(long index) {
         Map.Entry<Long, ConfState> entry = since.floorEntry(index);
         return entry == null ? null : entry.getValue();
     }
 
-    /** Nobody will ask for an earlier index. */
+    /** Discards the history that only earlier indexes need. */
     public void forgetBefore(long index) {
         Long floor = since.floorKey(index);
         if (floor != null) {

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a member the only one of its cluster, for when the others are lost for good: the removal of the others is
- * appended to the log, and all of that is committed by decree. Entries that the member did not know to be committed are
- * kept, since some of them may have been acknowledged, and nobody is left to say which. Done before any thread runs.
+ * Forces a single-member cluster after the other members are permanently lost: appends their removals and marks the
+ * whole log committed. Entries not known to be committed are kept, because some may have been acknowledged and no
+ * member is left to tell which. Runs before any thread starts.
  */
 public final class ForcedCluster {
     private static final Logger LOG = LoggerFactory.getLogger(ForcedCluster.class);
@@ -38,9 +38,9 @@ public final class ForcedCluster {
     }
 
     /**
-     * Does so durably.
+     * Writes and syncs the changes.
      *
-     * @param self how this member is added where it is none; as a learner it is promoted
+     * @param self the change that adds this member if it is not a voter; a learner is promoted
      */
     public static void begin(LogStore log, ConsensusContext context, MemberChange self) {
         new ForcedCluster(log, context).begin(self);

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Translates configurations and changes between the contract and the algorithm. */
+/** Converts configurations and changes between the API's types and the algorithm's. */
 public final class Memberships {
     private Memberships() {}
 
@@ -63,7 +63,7 @@ public final class Memberships {
         return new MemberChange(kind, change.nodeId(), context);
     }
 
-    /** The changes in an entry of the log; empty for a command, and for bytes that are damaged. */
+    /** Returns the membership changes in an entry; empty for a command or a corrupt entry. */
     public static List<MemberChange> changesIn(Entry entry) {
         if (entry.type() == EntryType.NORMAL) {
             return List.of();
@@ -78,7 +78,7 @@ public final class Memberships {
         }
     }
 
-    /** An entry such as an etcd reads it: with commands, and contexts of changes, in its own form. */
+    /** Converts an entry's command or change context to the form that etcd reads. */
     public static Entry forEtcd(Entry entry, long member, StateMachine machine) {
         if (entry.type() == EntryType.NORMAL && entry.data().length > 0) {
             byte[] command = machine.commandForEtcd(entry.data(), member);
@@ -97,13 +97,12 @@ public final class Memberships {
     }
 
     /**
-     * What a change makes of a configuration.
+     * Returns the configuration that results from a change.
      *
-     * @throws dev.quoin.consensus.raft.algorithm.confchange.ConfChangeException if it may not be
+     * @throws dev.quoin.consensus.raft.algorithm.confchange.ConfChangeException if the change is not allowed
      */
     public static ConfState after(ConfState before, ConfChange change) {
-        // The algorithm computes configurations on a tracker of members; one without progress does for the
-        // configuration alone.
+        // The algorithm computes configurations on a tracker. A temporary one suffices, because progress is not needed.
         ProgressTracker tracker = new ProgressTracker(1, Long.MAX_VALUE);
         Restore.into(tracker, before, 0);
         return new Changer(tracker, 0).change(change).config();

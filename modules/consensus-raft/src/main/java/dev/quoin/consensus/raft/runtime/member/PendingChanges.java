@@ -12,23 +12,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Membership changes that this member proposed and whose end it waits for. Lives on the raft thread. */
+/** Tracks the membership changes that this member proposed until they complete. Owned by the raft thread. */
 public final class PendingChanges {
     private final Map<Long, Pending> byId = new LinkedHashMap<>();
     private final long limitNanos;
     private long nextId;
 
-    /** @param atLeader proposed to this member's own log, where it must show up at once */
+    /**
+     * A proposed change.
+     *
+     * @param atLeader whether it was proposed on the leader, where it must be appended in the same round
+     */
     private record Pending(Completion<Membership> done, long begun, boolean atLeader) {}
 
-    /** @param firstId random, so that no other member uses it */
+    /**
+     * Creates the tracker.
+     *
+     * @param firstId the first proposal ID; random, so that other members do not use it
+     */
     public PendingChanges(long firstId, long limitNanos) {
         this.nextId = firstId;
         this.limitNanos = limitNanos;
     }
 
     public long nextId() {
-        // 0 is what an entry without an id has.
+        // Skip 0, which means that an entry has no ID.
         nextId += nextId == -1 ? 2 : 1;
         return nextId;
     }
@@ -38,8 +46,8 @@ public final class PendingChanges {
     }
 
     /**
-     * What a leader appended in this round: a change that is not among it was replaced, because another one is not
-     * over.
+     * Checks the entries appended in this round. A change proposed on the leader that is missing from them fails: it
+     * was replaced because another change is pending.
      */
     public void appended(List<Entry> entries) {
         if (byId.isEmpty() || byId.values().stream().noneMatch(Pending::atLeader)) {
@@ -61,7 +69,7 @@ public final class PendingChanges {
         }
     }
 
-    /** A change was applied, or vetoed. */
+    /** Completes a change that was applied or vetoed. */
     public void decided(ChangeDecision decision, Membership now) {
         Pending pending = byId.remove(decision.proposalId());
         if (pending == null) {

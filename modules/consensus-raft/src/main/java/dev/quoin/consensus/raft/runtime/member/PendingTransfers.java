@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Handovers of leadership whose end this member waits for. Lives on the raft thread. */
+/** Tracks the leadership transfers that this member requested until they complete. Owned by the raft thread. */
 public final class PendingTransfers {
     private final List<Pending> pending = new ArrayList<>();
     private final long limitNanos;

@@ -1,4 +1,4 @@
-/** The members of the cluster: configurations, changes and handovers of leadership that somebody waits for. */
+/** Cluster membership: configurations, pending changes and pending leadership transfers. */
 @NullMarked
 package dev.quoin.consensus.raft.runtime.member;
 

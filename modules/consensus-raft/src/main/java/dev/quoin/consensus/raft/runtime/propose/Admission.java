@@ -13,9 +13,9 @@ import java.util.function.Predicate;
  * Admits proposals to the log. Proposals that cannot proceed wait here: while the leader has too many bytes in flight,
  * during a leadership transfer, and while the link to the leader is full. Owned by the raft thread.
  *
- * <p>A linearizable read waits until everything in front of it is applied. So while any member reads, the leader keeps
- * only a small window of writes in flight. Without reads there is no window, because larger batches cost less CPU. The
- * leader enforces it, because members do not know who reads on the others.
+ * <p>A linearizable read waits until all earlier entries are applied. So while any member reads, the leader keeps only
+ * a small window of writes in flight. Without reads there is no window, because larger batches cost less CPU. The
+ * leader enforces it, because a follower does not know about reads on other members.
  */
 public final class Admission {
     private static final long READS_REMEMBERED = TimeUnit.SECONDS.toNanos(1);
@@ -73,7 +73,7 @@ public final class Admission {
         forwarded.add(number, message, now);
     }
 
-    /** A member asks on behalf of a read. */
+    /** Records a read on any member, which activates the write window. */
     public void readAsked(long now) {
         limitedUntil = now + READS_REMEMBERED;
     }
@@ -94,7 +94,7 @@ public final class Admission {
         forwarded.expire(now - limits.waitNanos);
     }
 
-    /** Proposes as much of what waits as may be in flight now. */
+    /** Proposes as many waiting proposals as the in-flight limit allows. */
     public void admit(RaftNode node, long now) {
         if (node.role() != Role.LEADER) {
             forward(node, now);
@@ -128,7 +128,7 @@ public final class Admission {
 
     private void append(RaftNode node, long now) {
         long ceiling = ceiling(node.uncommittedBytes(), now);
-        // The first of the two may take all the room, so they take turns at it.
+        // The first queue may use the whole budget, so the two alternate.
         ownFirst = !ownFirst;
         if (ownFirst) {
             appendOwn(node, ceiling, now);

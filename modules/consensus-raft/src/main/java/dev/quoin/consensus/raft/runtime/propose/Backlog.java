@@ -3,8 +3,8 @@ package dev.quoin.consensus.raft.runtime.propose;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the memory of proposals from their arrival until they enter the log or leave for the leader. Any thread adds;
- * the raft thread removes.
+ * Bounds the memory of proposals from their arrival until they enter the log or are sent to the leader. Any thread
+ * adds; the raft thread removes.
  */
 public final class Backlog {
     /** The heap that a proposal takes beside its command. */

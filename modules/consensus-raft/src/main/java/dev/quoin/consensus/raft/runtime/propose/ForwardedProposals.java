@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Proposals that other members have forwarded to this one because it leads. Lives on the raft thread. */
+/** Queues the proposals that other members forwarded to this leader. Owned by the raft thread. */
 public final class ForwardedProposals {
     private final RecentNumbers known = new RecentNumbers();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
@@ -16,12 +16,20 @@ public final class ForwardedProposals {
 
     private record Waiting(Propose message, long arrived) {}
 
-    /** @param backlog already counts each message that is added */
+    /**
+     * Creates an empty queue.
+     *
+     * @param backlog already counts each message that is added
+     */
     public ForwardedProposals(Backlog backlog) {
         this.backlog = backlog;
     }
 
-    /** @param number of the message; one that a link repeats is not proposed twice */
+    /**
+     * Queues a message unless it is a duplicate.
+     *
+     * @param number the proposal number that identifies duplicates
+     */
     void add(long number, Propose message, long now) {
         bytes += Entry.payloadSize(message.entries());
         if (known.isNew(number)) {
@@ -35,12 +43,12 @@ public final class ForwardedProposals {
         return waiting.isEmpty();
     }
 
-    /** The size of all that wait. */
+    /** Returns the payload size of the queued proposals. */
     long bytes() {
         return bytes;
     }
 
-    /** Proposes one entry after the other while there is room; the last one may take more than is left. */
+    /** Proposes entries until {@code room} bytes are used. The last entry may exceed the budget. */
     void propose(RaftNode node, long room) {
         for (long left = room; left > 0 && !waiting.isEmpty(); ) {
             Propose next = takeFitting(left);
@@ -63,7 +71,7 @@ public final class ForwardedProposals {
         return size;
     }
 
-    /** Takes the first message, or as much of it as there is room for; the rest stays first. */
+    /** Removes the first message, or the part of it that fits. The remainder stays at the head of the queue. */
     private Propose takeFitting(long room) {
         Waiting head = waiting.remove();
         Propose first = head.message;

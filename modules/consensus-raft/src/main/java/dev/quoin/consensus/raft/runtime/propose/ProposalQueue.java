@@ -14,27 +14,30 @@ import java.util.Queue;
 import java.util.function.Predicate;
 
 /**
- * Commands of this member on their way into the log: all that may go are proposed together, as far as a message to the
- * leader may hold them. Lives on the raft thread.
+ * Queues this member's commands and proposes them in batches, up to the size of one message. Owned by the raft thread.
  */
 public final class ProposalQueue {
-    /** A message with more than one command has not more than this. */
+    /** The size limit of a message that holds more than one command. */
     private static final long MAX_BYTES = 512 << 10;
 
     private final Queue<Proposal> waiting = new ArrayDeque<>();
     private final Backlog backlog;
     private long bytes;
 
-    /** @param backlog already counts each proposal that is added */
+    /**
+     * Creates an empty queue.
+     *
+     * @param backlog already counts each proposal that is added
+     */
     public ProposalQueue(Backlog backlog) {
         this.backlog = backlog;
     }
 
     /**
-     * A command.
+     * A queued command.
      *
-     * @param onDropped wants to know if it is certain to come to nothing
-     * @param offered when it was handed to this member
+     * @param onDropped notified if the command will definitely not be committed
+     * @param offered the time at which the command was submitted
      */
     public record Proposal(byte[] command, DropListener onDropped, long offered) {}
 
@@ -47,17 +50,19 @@ public final class ProposalQueue {
         return waiting.isEmpty();
     }
 
-    /** The size of all that wait. */
+    /** Returns the payload size of the queued proposals. */
     public long bytes() {
         return bytes;
     }
 
-    /** When the first one that waits was handed to this member. */
+    /** Returns the submission time of the oldest queued command. */
     public long firstOffered() {
         return waiting.element().offered;
     }
 
-    /** Appends to the leader's own log while there is room; the last command may take more than is left. */
+    /**
+     * Appends commands to the leader's log until {@code room} bytes are used. The last command may exceed the budget.
+     */
     void append(RaftNode node, long room) {
         for (long left = room; left > 0 && !waiting.isEmpty(); ) {
             List<byte[]> group = nextGroup(Math.min(left, MAX_BYTES));

@@ -5,10 +5,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * The numbers of the last proposals that other members passed on: a message that a link repeats must not be proposed
- * twice.
- */
+/** Remembers the numbers of recently forwarded proposals, so that a duplicated message is not proposed twice. */
 final class RecentNumbers {
     private static final int MAX = 4096;
 

@@ -4,11 +4,11 @@ import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
 
 /**
- * Measures how long batches of proposals wait to be taken, and then, on the leader, to be committed. One observation
- * for a batch, so that a proposal costs nothing. Lives on the raft thread.
+ * Measures how long proposal batches wait in the queue and, on the leader, for their commit. Records one observation
+ * per batch to avoid a cost per proposal. Owned by the raft thread.
  */
 public final class WriteStages {
-    /** Batches under way that are remembered, a power of two; a later one takes the place of the oldest. */
+    /** The number of in-flight batches tracked, a power of two. On overflow the oldest is dropped. */
     private static final int BATCHES = 1024;
 
     private final Meters.Histogram queue;
@@ -32,10 +32,10 @@ public final class WriteStages {
     }
 
     /**
-     * A batch was proposed.
+     * Records a proposed batch.
      *
-     * @param offered when the first of it was handed to this member
-     * @param lastIndex the index of its last entry; 0 where another member leads
+     * @param offered the submission time of its first proposal
+     * @param lastIndex the index of its last entry, or 0 if another member is the leader
      */
     public void proposed(long offered, long lastIndex, long now) {
         queue.observeNanos(now - offered);
@@ -48,14 +48,14 @@ public final class WriteStages {
         }
     }
 
-    /** Everything up to an index is on its way to the state machine. */
+    /** Records that the entries up to an index were passed to the apply thread. */
     public void committed(long index, long now) {
         while (first != next && lastIndexes[first & BATCHES - 1] <= index) {
             log.observeNanos(now - begun[first++ & BATCHES - 1]);
         }
     }
 
-    /** What was proposed may never be committed, or at other indexes. */
+    /** Discards the tracked batches, which may now be committed at other indexes or never. */
     public void leaderChanged() {
         first = next;
     }

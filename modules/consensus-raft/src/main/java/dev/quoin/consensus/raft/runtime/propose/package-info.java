@@ -1,4 +1,4 @@
-/** The way of proposals into the log: queues, their limits, and how long each stage takes. */
+/** The path of proposals into the log: queues, limits and stage latencies. */
 @NullMarked
 package dev.quoin.consensus.raft.runtime.propose;
 

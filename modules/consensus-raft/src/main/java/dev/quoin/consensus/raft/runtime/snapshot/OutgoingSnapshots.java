@@ -23,10 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Snapshots for followers that the log does not reach any more. The algorithm asks for one; it is opened on the apply
- * thread meanwhile, and is there when the algorithm asks again. Who is being sent one needs the entries behind it next,
- * so the log must not be cut beyond it until then: otherwise a follower would need one snapshot after the other for as
- * long as there is something to do. Lives on the raft thread.
+ * Sends snapshots to followers that need compacted entries. When the algorithm requests a snapshot, the apply thread
+ * opens one, which is available at the next request. The log must not be compacted past a snapshot until its recipient
+ * can resume replication; otherwise a follower would need snapshot after snapshot under load. Owned by the raft thread.
  */
 public final class OutgoingSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(OutgoingSnapshots.class);
@@ -39,26 +38,22 @@ public final class OutgoingSnapshots {
     private long preparedAt;
     private boolean opening;
 
-    /** By follower: the snapshot it is being sent, or was sent a moment ago. */
+    /** The snapshot in flight or recently delivered, by follower ID. */
     private final Map<Long, Sent> recipients = new HashMap<>();
 
-    /**
-     * A snapshot at an index, and until when it is waited that the follower goes on from there; null while it is being
-     * sent.
-     */
+    /** A snapshot's index, and the time until which the entries after it are retained; null while it is in flight. */
     private record Sent(long index, @Nullable Long until) {}
 
-    /** Told on any thread how sending ended. */
+    /** Receives the result of a transfer, on any thread. */
     public interface Outcome {
         void sent(long peer, boolean delivered);
     }
 
     /**
-     * For a transport.
+     * Creates the sender.
      *
-     * @param open has a snapshot opened, and {@link #opened} called
-     * @param keepNanos how long one is kept that nobody asks for any more, and how long the log behind one that was
-     *     delivered
+     * @param open opens a snapshot asynchronously and then calls {@link #opened}
+     * @param keepNanos how long to keep an unused snapshot open, and to retain the entries after a delivered one
      */
     public OutgoingSnapshots(PeerTransport peers, Runnable open, Outcome outcome, long keepNanos) {
         this.peers = peers;
@@ -67,7 +62,10 @@ public final class OutgoingSnapshots {
         this.keepNanos = keepNanos;
     }
 
-    /** What the algorithm may send now, if it is not older than an index. */
+    /**
+     * Returns the open snapshot if its index is at least {@code atLeast}. Otherwise starts to open one and returns
+     * null.
+     */
     public @Nullable Snapshot offer(long atLeast) {
         SnapshotSource ready = prepared;
         if (ready != null && ready.meta().index() >= atLeast) {
@@ -81,7 +79,7 @@ public final class OutgoingSnapshots {
         return null;
     }
 
-    /** Answers a {@link SnapshotRequest} if a snapshot is open, and opens one for the next request otherwise. */
+    /** Responds to a {@link SnapshotRequest} if a snapshot is open, and opens one for the next request otherwise. */
     public void requested(PeerMessage request) {
         Sent earlier = recipients.get(request.from());
         Snapshot snapshot =
@@ -102,7 +100,7 @@ public final class OutgoingSnapshots {
         SnapshotSource source = prepared;
         long peer = message.to();
         if (source == null || source.meta().index() != message.snapshot().index()) {
-            // Another follower was faster; this one gets the next.
+            // Another follower took the open snapshot; this one gets the next.
             outcome.sent(peer, false);
             return;
         }
@@ -128,7 +126,7 @@ public final class OutgoingSnapshots {
         });
     }
 
-    /** Sending has ended. */
+    /** Records the end of a transfer. */
     public void ended(long peer, boolean delivered, long now) {
         Sent sent = recipients.remove(peer);
         if (sent != null && delivered) {
@@ -136,7 +134,7 @@ public final class OutgoingSnapshots {
         }
     }
 
-    /** Up to where the log may be cut without sending followers off for another snapshot. */
+    /** Returns the highest compaction index that does not force a follower to fetch another snapshot. */
     public long mayCutTo() {
         return recipients.values().stream().mapToLong(Sent::index).min().orElse(Long.MAX_VALUE);
     }

@@ -26,7 +26,7 @@ public final class SnapshotRecovery {
     /** A member opens a snapshot at the first request and sends it at the next. */
     private static final int REQUESTS_PER_MEMBER = 3;
 
-    /** The file is tried again after so many requests, in case space was freed. */
+    /** The file is retried after this many requests, in case space was freed. */
     private static final int REQUESTS_PER_RETRY = 30;
 
     private final StateMachine machine;

@@ -16,7 +16,7 @@ public final class SnapshotRequest {
         return new AppendResponse(from, to, 0, 0, true, leastIndex, 0);
     }
 
-    /** Returns the least index that a request accepts, or 0 if the message is no request. */
+    /** Returns the minimum index that a request accepts, or 0 if the message is not a request. */
     public static long leastIndex(PeerMessage message) {
         return message.term() == 0 && message instanceof AppendResponse request ? request.hintIndex() : 0;
     }

@@ -21,9 +21,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unless the state machine stages them ({@link SnapshotStage}), incoming snapshots are put into a file first, and are
- * durable there before the log is cut to them: so a crash between the two never leaves a member with neither entries
- * nor state. docs/formats.md has every byte of such a file.
+ * Spools incoming snapshots to files, unless the state machine stages them ({@link SnapshotStage}). The file is durable
+ * before the log is truncated, so a crash between the two steps never leaves a member with neither entries nor state.
+ * docs/formats.md specifies the file format.
  */
 public final class SnapshotSpool {
     private static final String UNFINISHED = ".tmp";
@@ -39,7 +39,11 @@ public final class SnapshotSpool {
     private final Meters.Histogram syncs;
     private int attempts;
 
-    /** @param owner whose snapshots they are, where they are encrypted */
+    /**
+     * Creates a spool.
+     *
+     * @param owner the owner name used for encrypted files
+     */
     public SnapshotSpool(Host host, Path directory, String owner) {
         this.disk = host.disk();
         this.directory = directory;
@@ -57,12 +61,12 @@ public final class SnapshotSpool {
                         Meters.exponential(0.001, 2, 14));
     }
 
-    /** Told when a snapshot has arrived and is durable. */
+    /** Notified when a received snapshot is durable. */
     public interface Arrival {
         void arrived(InstallSnapshot message) throws IOException;
     }
 
-    /** Begins to receive. One thread uses what is returned. */
+    /** Starts to receive a snapshot. The returned receiver is not thread-safe. */
     public SnapshotReceiver receive(InstallSnapshot message, byte[] encoded, Arrival arrival) throws IOException {
         return new Receiver(message, encoded, arrival, fileOf(message.snapshot().index()));
     }
@@ -99,14 +103,14 @@ public final class SnapshotSpool {
         }
     }
 
-    /** Whether a snapshot at an index has arrived and was not installed yet. */
+    /** Returns true if a snapshot at this index was received but not yet installed. */
     public boolean has(long index) {
         return disk.exists(fileOf(index));
     }
 
     /**
-     * Feeds a snapshot that has arrived to the state machine, and forgets it. The log is cut to it by then, so a state
-     * machine that finds no room for it is fed again.
+     * Installs a received snapshot and deletes its file. The log is already truncated by then, so the installation is
+     * retried if the volume is full.
      */
     public Snapshot install(long index, StateMachine machine) throws IOException {
         while (true) {
@@ -120,7 +124,7 @@ public final class SnapshotSpool {
         }
     }
 
-    /** Longer than after a single write: feeding it again is work. */
+    /** Waits for free space, longer than after a single write because repeating an installation is expensive. */
     private boolean awaitRoom(IOException failure) {
         boolean waited = disk.awaitRoom(directory, failure);
         for (int i = 1; i < PAUSES && waited; i++) {
@@ -154,7 +158,7 @@ public final class SnapshotSpool {
         disk.delete(fileOf(index));
     }
 
-    /** Removes what was not finished, and what is not at the given index. */
+    /** Deletes incomplete files and all snapshots except the one at the given index. */
     public void clean(long keepIndex) throws IOException {
         for (Path path : disk.list(directory)) {
             String name = String.valueOf(path.getFileName());
@@ -174,7 +178,7 @@ public final class SnapshotSpool {
         return directory.resolve(String.format(Locale.ROOT, "%016x", index) + FINISHED);
     }
 
-    /** Writes what comes in, and gives the file its name when all of it is there. */
+    /** Writes a snapshot to a temporary file and renames it when it is complete. */
     private final class Receiver implements SnapshotReceiver {
         private final InstallSnapshot message;
         private final Arrival arrival;
@@ -215,7 +219,7 @@ public final class SnapshotSpool {
                 close();
                 disk.delete(path);
             } catch (IOException e) {
-                // It stays until the next start, which removes it.
+                // The next startup removes the file.
             }
         }
 
@@ -236,7 +240,7 @@ public final class SnapshotSpool {
         }
     }
 
-    /** All bytes of a message in one array. */
+    /** Concatenates the parts of a message. */
     public static byte[] join(List<byte[]> parts) {
         int size = parts.stream().mapToInt(part -> part.length).sum();
         ByteBuffer joined = ByteBuffer.allocate(size);

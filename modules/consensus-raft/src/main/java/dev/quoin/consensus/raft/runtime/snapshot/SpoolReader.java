@@ -17,11 +17,11 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link SpoolWriter} wrote, from front to end. For one thread. */
+/** Reads a {@link SpoolWriter} file sequentially. Not thread-safe. */
 final class SpoolReader implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 1 << 20;
 
-    /** The largest part, with room for what a seal adds. */
+    /** The maximum part size, including encryption overhead. */
     private static final int MAX_SEALED_BYTES = Math.max(PART_BYTES, MAX_HEADER_BYTES) + 1024;
 
     private final Path path;
@@ -53,15 +53,15 @@ final class SpoolReader implements AutoCloseable {
         }
     }
 
-    /** The message that announced the snapshot. */
+    /** Returns the message that announced the snapshot. */
     byte[] message() {
         return message;
     }
 
     /**
-     * Hands the state over.
+     * Copies the state to a sink.
      *
-     * @throws IOException when the file is damaged, perhaps only behind the last part
+     * @throws IOException if the file is corrupt, which may be detected only after the last part
      */
     void copy(SnapshotSink sink) throws IOException {
         while (position < end) {

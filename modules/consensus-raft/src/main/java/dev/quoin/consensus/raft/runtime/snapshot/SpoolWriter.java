@@ -12,8 +12,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the file of a snapshot that comes in. In clear, each part is written at once, so that little is ever in
- * memory; encrypted, as soon as it is large enough. docs/formats.md has every byte. For one thread.
+ * Writes an incoming snapshot to a file, in the format of docs/formats.md. Unencrypted parts are written immediately to
+ * bound memory use; encrypted data is buffered until it fills a part. Not thread-safe.
  */
 final class SpoolWriter implements AutoCloseable {
     static final long MAGIC = 0x504e534e494f5551L; // "QUOINSNP"
@@ -31,10 +31,10 @@ final class SpoolWriter implements AutoCloseable {
     private long position;
 
     /**
-     * Begins a file.
+     * Creates the file.
      *
-     * @param owner whose it is, where it is encrypted
-     * @param message which announced the snapshot
+     * @param owner the owner name used for encryption
+     * @param message the message that announced the snapshot
      */
     SpoolWriter(Disk disk, Path path, String owner, byte[] message) throws IOException {
         seal = disk.sealing().isOn() ? disk.sealing().create(owner) : null;

@@ -1,4 +1,4 @@
-/** Snapshots of the state machine: those that leave for followers, and those that arrive. */
+/** Outgoing and incoming state machine snapshots. */
 @NullMarked
 package dev.quoin.consensus.raft.runtime.snapshot;
 
