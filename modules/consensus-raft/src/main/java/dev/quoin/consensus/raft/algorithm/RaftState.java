@@ -36,7 +36,7 @@ final class RaftState {
      */
     long pendingConfIndex;
 
-    /** Whether the log or the state machine makes no progress. Such a member lets the others campaign first. */
+    /** True while the log or the state machine makes no progress. A stalled member lets the others campaign first. */
     boolean stalled;
 
     List<ReadState> readStates = new ArrayList<>();

@@ -63,7 +63,7 @@ final class SegmentRow {
         return tail.nextPosition() >= files.volume().segmentBytes() && records.isEmpty();
     }
 
-    /** Closes the tail and begins the next segment, with what is needed to read the log from there on. */
+    /** Closes the tail and starts the next segment with the current start mark and hard state. */
     void roll(long firstIndex, StartMark start, HardState state) throws IOException {
         tail.end();
         tail = next(firstIndex, segment -> {
@@ -78,22 +78,19 @@ final class SegmentRow {
         return files.create(tail.segment().sequence() + 1, firstIndex, records, content);
     }
 
-    /** Whether all segments are encrypted as new ones are. */
+    /** Returns true if all segments match the current encryption settings. */
     boolean fits(Sealing sealing) {
         return segments.stream().allMatch(segment -> segment.fits(sealing));
     }
 
-    /**
-     * Puts one segment in the place of all, also of those that are only kept to be looked at. Then the log has to be
-     * opened anew.
-     */
+    /** Replaces all segments, including obsolete ones, with a single new one. The log must be reopened afterwards. */
     void replace(long firstIndex, SegmentFiles.Content content) throws IOException {
         tail.end();
         next(firstIndex, content).end();
         files.retire(List.copyOf(segments), 0);
     }
 
-    /** How many of the oldest hold no entry behind an index. */
+    /** Returns the number of oldest segments that hold no entry after an index. */
     int countUpTo(long index) {
         int count = -1;
         for (OpenSegment segment : segments) {
@@ -105,7 +102,7 @@ final class SegmentRow {
         return Math.max(0, count);
     }
 
-    /** Takes the oldest out of the row; their files are still there. */
+    /** Removes the oldest segments from the list without deleting their files. */
     List<OpenSegment> drop(int oldest) {
         List<OpenSegment> dropped = new ArrayList<>(oldest);
         for (int i = 0; i < oldest; i++) {
@@ -115,7 +112,7 @@ final class SegmentRow {
         return dropped;
     }
 
-    /** Gives the files of segments up that were dropped; where there is room, some may be looked at a while longer. */
+    /** Retires the files of dropped segments. If free space allows, some are kept for inspection. */
     void retire(List<OpenSegment> dropped) throws IOException {
         files.volume().look();
         int kept = files.volume().keptFiles();

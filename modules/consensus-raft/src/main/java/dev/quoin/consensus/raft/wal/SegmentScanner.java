@@ -2,10 +2,7 @@ package dev.quoin.consensus.raft.wal;
 
 import java.io.IOException;
 
-/**
- * Walks through the records of a segment, checking each. Stands still at the first position where there is no valid
- * record.
- */
+/** Iterates over the records of a segment and verifies each. Stops at the first position without a valid record. */
 final class SegmentScanner {
     private final SegmentInput in;
     private final int salt;
@@ -18,7 +15,7 @@ final class SegmentScanner {
     private byte type;
     private byte flags;
 
-    /** Begins at a position, before which lies a record with the given checksum. */
+    /** Starts at a position, given the checksum of the preceding record. */
     SegmentScanner(SegmentInput in, int salt, long position, int crcBefore) {
         this.in = in;
         this.salt = salt;
@@ -26,7 +23,7 @@ final class SegmentScanner {
         this.crc = crcBefore;
     }
 
-    /** Moves on to the next record, if there is a valid one. */
+    /** Advances to the next record. Returns false if there is no valid one. */
     boolean advance() throws IOException {
         if (next + RecordHeader.BYTES > in.size() || !in.headerFits(next, salt)) {
             return false;
@@ -52,22 +49,22 @@ final class SegmentScanner {
         return true;
     }
 
-    /** Where the present record begins. */
+    /** Returns the offset of the current record. */
     long position() {
         return position;
     }
 
-    /** Where the present record ends and the next one may begin. */
+    /** Returns the offset just after the current record. */
     long end() {
         return next;
     }
 
-    /** The checksum of the present record. */
+    /** Returns the checksum of the current record. */
     int crc() {
         return crc;
     }
 
-    /** The checksum of the record before. */
+    /** Returns the checksum of the previous record. */
     int crcBefore() {
         return crcBefore;
     }
@@ -88,13 +85,13 @@ final class SegmentScanner {
         return bodyLength;
     }
 
-    /** A number within the body of the present record. */
+    /** Reads a long at an offset in the current record's body. */
     long bodyLong(int offset) throws IOException {
         int at = in.load(position + RecordHeader.BYTES + offset, Long.BYTES);
         return in.bytes().getLong(at);
     }
 
-    /** A copy of the rest of the body of the present record. */
+    /** Returns a copy of the current record's body from an offset on. */
     byte[] bodyFrom(int offset) throws IOException {
         return in.copy(position + RecordHeader.BYTES + offset, bodyLength - offset);
     }

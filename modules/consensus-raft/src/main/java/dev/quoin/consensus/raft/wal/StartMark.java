@@ -5,13 +5,13 @@ import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
 import java.nio.ByteBuffer;
 
 /**
- * Where the log begins: behind an entry whose effects, and those of all before it, are kept by the state machine.
+ * The start of the log. The state machine holds the effects of all entries up to this index.
  *
- * @param index of that entry, 0 for none
- * @param term of that entry
+ * @param index the index before the first entry; 0 for none
+ * @param term the term of the entry at that index
  * @param confState the configuration as of that entry
- * @param replaces whether the state came from another member: then the entries that the log held before are void, also
- *     later ones
+ * @param replaces whether the state came from another member's snapshot, which invalidates all previously written
+ *     entries, even those with higher indexes
  */
 record StartMark(long index, long term, ConfState confState, boolean replaces) {
     static final StartMark BEGINNING = new StartMark(0, 0, ConfState.EMPTY, false);
@@ -36,7 +36,7 @@ record StartMark(long index, long term, ConfState confState, boolean replaces) {
         put(confState.learnersNext(), target);
     }
 
-    /** Reads what {@link #encode} wrote; the checksum was right, so the form is. */
+    /** Decodes the output of {@link #encode}. The checksum has been verified, so the format is not checked again. */
     static StartMark decode(ByteBuffer source) {
         long index = source.getLong();
         long term = source.getLong();

@@ -3,18 +3,18 @@ package dev.quoin.consensus.raft.wal;
 import java.io.IOException;
 
 /**
- * Decides what to make of bytes behind the last valid record of the newest segment. A crash may have kept any sectors
- * of the writes that no sync had followed yet; the others are still zero. Everything else is damage to what had been
- * synced, and must not be repaired by forgetting it.
+ * Distinguishes a torn tail from corruption after the last valid record of the newest segment. A crash can keep any
+ * subset of the sectors of unsynced writes; the others are still zero. Anything else is corruption of synced data, and
+ * must not be repaired by truncation.
  *
- * <p>Evidence of damage is a record of a later epoch further on, since an epoch ends with a sync that succeeded; or a
- * record that misses no sector and yet does not match its checksum.
+ * <p>Two findings prove corruption: a following record of a later epoch, because an epoch ends with a successful sync;
+ * or a record that has no missing sector but fails its checksum.
  */
 final class TailJudge {
-    /** What disks write as a whole or not at all. */
+    /** The unit that disks write atomically. */
     private static final int SECTOR = 512;
 
-    /** Later epochs than this, counted from the one at hand, are taken for an accident of the bytes. */
+    /** An epoch this far ahead of the current one is treated as random bytes. */
     private static final int MAX_EPOCHS_AHEAD = 1 << 20;
 
     private final SegmentInput in;
@@ -22,7 +22,11 @@ final class TailJudge {
     private final long offset;
     private final int epoch;
 
-    /** @param epoch that a record at the offset belongs to */
+    /**
+     * Creates a checker.
+     *
+     * @param epoch the epoch that a record at the offset would have
+     */
     private TailJudge(SegmentInput in, int salt, long offset, int epoch) {
         this.in = in;
         this.salt = salt;
@@ -31,9 +35,9 @@ final class TailJudge {
     }
 
     /**
-     * Where the remains of unsynced writes behind the last record end; the end of that record itself if there are none.
+     * Returns the end of the torn data after the last valid record, or the end of that record if there is none.
      *
-     * @param scanner stands at the last valid record
+     * @param scanner positioned at the last valid record
      */
     static long endOfTorn(SegmentInput in, int salt, SegmentScanner scanner) throws IOException, LogDamage {
         int epoch = scanner.syncFollows() ? scanner.epoch() + 1 : scanner.epoch();
@@ -89,7 +93,7 @@ final class TailJudge {
         }
     }
 
-    /** Whether all that one sector contributes to the bytes from the offset to an end is zero. */
+    /** Returns true if some sector's part of the range from the offset to {@code end} is all zeros. */
     private boolean missesSector(long end) throws IOException {
         for (long at = offset; at < end; ) {
             long next = Math.min(end, (at / SECTOR + 1) * SECTOR);

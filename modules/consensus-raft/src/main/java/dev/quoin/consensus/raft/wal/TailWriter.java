@@ -7,7 +7,7 @@ import dev.quoin.consensus.raft.algorithm.message.HardState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Appends records to the newest segment: collected in memory, written at once, synced once. Used by one thread. */
+/** Appends records to the newest segment. Each batch is buffered, written together and synced once. Not thread-safe. */
 final class TailWriter {
     private final OpenSegment segment;
     private final DiskFile file;
@@ -17,7 +17,7 @@ final class TailWriter {
     private long end;
     private boolean unsynced;
 
-    /** Goes on at the end of a segment's last valid record. */
+    /** Creates a writer that continues after the segment's last valid record. */
     TailWriter(OpenSegment segment, DiskFile file, LogVolume volume, int growthBytes, RecordBuffer records, long end) {
         this.segment = segment;
         this.file = file;
@@ -31,17 +31,17 @@ final class TailWriter {
         return segment;
     }
 
-    /** Where the next record begins. */
+    /** Returns the offset of the next record. */
     long nextPosition() {
         return end + records.bytes();
     }
 
-    /** The checksum of the last finished record. */
+    /** Returns the checksum of the last finished record. */
     int chain() {
         return records.chain();
     }
 
-    /** Returns where the record begins. */
+    /** Appends an entry and returns the offset of its record. */
     long entry(Entry entry) throws IOException {
         Seal seal = segment.seal();
         byte[] data = seal == null || entry.data().length == 0 ? entry.data() : seal.seal(entry.index(), entry.data());
@@ -59,7 +59,7 @@ final class TailWriter {
         writeIfFull();
     }
 
-    /** Tells the seal of the entries that follow. */
+    /** Appends the encryption header for the following entries. */
     void seal(Seal seal) throws IOException {
         byte[] told = seal.header();
         records.begin(RecordHeader.SEAL, told.length).put(told);
@@ -71,7 +71,7 @@ final class TailWriter {
         writeIfFull();
     }
 
-    /** Writes what was collected, and makes it durable if wanted, together with all that was written before. */
+    /** Writes the buffered records. If {@code sync} is set, makes them and all earlier writes durable. */
     void flush(boolean sync) throws IOException {
         boolean marked = records.finish(sync);
         write();
@@ -84,7 +84,7 @@ final class TailWriter {
         }
     }
 
-    /** Cuts the file behind its last record, as nothing more will come, and closes it. */
+    /** Syncs the segment, truncates the file after its last record, and closes it. */
     void end() throws IOException {
         flush(true);
         file.setSize(end);
@@ -128,8 +128,8 @@ final class TailWriter {
     }
 
     /**
-     * The zeros are made durable before records go there: so a record never runs past the end of its file, whatever a
-     * crash loses.
+     * Extends the file and syncs the new size before records are written there, so that a crash never leaves a record
+     * running past the end of its file.
      */
     private void grow(long needed) throws IOException {
         if (needed > segment.bytes()) {

@@ -2,13 +2,13 @@ package dev.quoin.consensus.raft.wal;
 
 import java.util.Arrays;
 
-/** The term of each entry, as runs of equal terms: a few numbers however long the log is. */
+/** The term of each entry, run-length encoded so that the size does not depend on the length of the log. */
 final class TermRuns {
     private long[] firsts = new long[8];
     private long[] terms = new long[8];
     private int count;
 
-    /** From this index on, until told otherwise, entries have this term. Later indexes are forgotten. */
+    /** Sets the term from this index on, and discards later runs. */
     void put(long index, long term) {
         dropFrom(index);
         if (count > 0 && terms[count - 1] == term) {
@@ -22,7 +22,7 @@ final class TermRuns {
         terms[count++] = term;
     }
 
-    /** The term of an entry that is known to lie in one of the runs. */
+    /** Returns the term at an index, which must be covered by a run. */
     long termAt(long index) {
         for (int i = count - 1; i >= 0; i--) {
             if (firsts[i] <= index) {
@@ -32,7 +32,7 @@ final class TermRuns {
         throw new IllegalArgumentException("no term known at index " + index);
     }
 
-    /** Forgets runs that lie wholly before an index. */
+    /** Discards the runs that end before an index. */
     void dropBefore(long index) {
         int gone = 0;
         while (gone + 1 < count && firsts[gone + 1] <= index) {

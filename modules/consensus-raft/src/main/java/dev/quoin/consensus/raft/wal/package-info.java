@@ -1,12 +1,11 @@
 /**
- * The log on disk: a row of segment files whose records are chained by checksums. It is only appended to: entries that
- * a conflict overrides stay in the files, and readers skip them. docs/formats.md has every byte.
+ * The write-ahead log: a sequence of segment files whose records are chained by checksums. It is append-only: entries
+ * overwritten by a conflict stay in the files, and readers skip them. docs/formats.md specifies the format.
  *
- * <p>{@link dev.quoin.consensus.raft.wal.LogStore} is the whole of it for the outside. One thread writes; another may
- * read entries and terms meanwhile. {@code Recovery} opens, {@code SegmentScanner} walks through records,
- * {@code TailJudge} tells a torn tail from damage, {@code TailWriter} appends, {@code LogIndex} knows where each entry
- * lies. Where the node has keys for encryption, the data of entries is encrypted by a key of their segment, which
- * {@code OpenSegment} keeps.
+ * <p>{@link dev.quoin.consensus.raft.wal.LogStore} is the entry point. One thread writes, while others may read entries
+ * and terms. {@code Recovery} opens the log, {@code SegmentScanner} iterates over records, {@code TailJudge}
+ * distinguishes a torn tail from corruption, {@code TailWriter} appends, and {@code LogIndex} locates entries. If
+ * encryption is configured, entry data is encrypted with a per-segment key held by {@code OpenSegment}.
  */
 @NullMarked
 package dev.quoin.consensus.raft.wal;
