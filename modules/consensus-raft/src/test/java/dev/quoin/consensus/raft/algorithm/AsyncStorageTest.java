@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What leaves at once, what waits for the disk, and what a late answer of the disk may still mean. */
+/** Tests which messages wait for the disk, and how late storage reports are handled. */
 class AsyncStorageTest {
     private static Peer peer() {
         return Peer.oneOfThree(builder -> builder.asyncStorageWrites(true));
@@ -32,7 +32,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void entriesLeaveForFollowersBeforeTheyAreWritten() {
+    void leaderSendsEntriesBeforeWritingThem() {
         Peer leader = peer().lead(2);
         leader.receive(AppendResponse.accepted(2, 1, 2, 2));
         leader.takeSent();
@@ -57,11 +57,11 @@ class AsyncStorageTest {
     }
 
     @Test
-    void answerWaitsForEarlierWorkToo() {
+    void responseWaitsForEarlierWrites() {
         Peer peer = peer();
         peer.node.step(append(2, 1, 1, 1, 1, entry(1, 2)));
         peer.takeReady();
-        // The same message again has nothing to write, but promises the same.
+        // The duplicate has nothing to write, but its response makes the same durability promise.
         peer.node.step(append(2, 1, 1, 1, 1, entry(1, 2)));
         peer.takeReady();
         assertThat(peer.takeSent()).isEmpty();
@@ -110,7 +110,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void votesAreAskedForWhenTheTermIsWritten() {
+    void requestsVotesAfterTermIsDurable() {
         Peer peer = Peer.oneOfThree(builder -> builder.asyncStorageWrites(true).preVote(false));
         peer.node.campaign();
         peer.takeReady();
@@ -122,7 +122,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void votesAreAskedForWithALogThatIsWritten() {
+    void requestsVotesAfterLogIsDurable() {
         Peer peer = Peer.oneOfThree(builder -> builder.asyncStorageWrites(true).preVote(false));
         peer.node.step(append(2, 1, 1, 1, 1, entry(1, 2)));
         peer.takeReady();
@@ -141,7 +141,7 @@ class AsyncStorageTest {
         before.node.campaign();
         before.takeReady();
         List<PeerMessage> asked = before.takeSent();
-        // The power goes before the disk has written anything. Whoever was asked voted.
+        // Power fails before anything is written. Every member that received a request granted its vote.
         Peer after = Peer.restart(
                 1, before.storage, builder -> builder.asyncStorageWrites(true).preVote(false));
         after.node.campaign();
@@ -172,7 +172,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void othersMayCommitWhatTheLeaderHasNotWritten() {
+    void followersCanCommitEntriesBeforeLeaderWritesThem() {
         Peer leader = peer().lead(2);
         leader.node.propose(new byte[] {1});
         leader.takeReady();
@@ -261,7 +261,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void logThatLacksWhatIsAppliedIsRefused() {
+    void rejectsLogThatEndsBeforeAppliedIndex() {
         Peer before = peer();
         assertThatThrownBy(() -> Peer.restart(1, before.storage, builder -> builder.applied(3)))
                 .isInstanceOf(InvariantViolation.class)
@@ -283,7 +283,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void everythingIsHandedOutOnce() {
+    void readyReturnsEachItemOnce() {
         Peer peer = peer();
         peer.node.step(append(2, 1, 1, 1, 1, entry(1, 2)));
         assertThat(peer.node.ready().entries()).hasSize(1);
@@ -292,7 +292,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void advanceBelongsToTheOtherMode() {
+    void rejectsAdvanceWithAsyncWrites() {
         assertThatThrownBy(() -> peer().node.advance()).isInstanceOf(InvariantViolation.class);
         Peer inLine = Peer.oneOfThree(builder -> {});
         inLine.node.campaign();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.consensus.raft.algorithm.support.Chaos;
 import org.junit.jupiter.api.Test;
 
-/** Whatever happens to a group, it keeps its promises, and it comes to an agreement when it is left in peace. */
+/** Tests that a group keeps its safety properties under random faults, and converges once the faults stop. */
 class ChaosTest {
     private static final int SEEDS = 200;
 

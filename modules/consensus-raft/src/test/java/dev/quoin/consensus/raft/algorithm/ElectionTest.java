@@ -19,7 +19,7 @@ import dev.quoin.consensus.raft.algorithm.support.Peer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Leaders are elected as section 5.2 and 5.4.1 of the paper have it, and with pre-votes and leases around that. */
+/** Tests leader election (Raft paper, sections 5.2 and 5.4.1), pre-votes and leases. */
 class ElectionTest {
     private static Peer plain() {
         return Peer.oneOfThree(builder -> builder.preVote(false).checkQuorum(false));
@@ -49,7 +49,7 @@ class ElectionTest {
     }
 
     @Test
-    void timeoutsAreSpreadOverAsLongAgain() {
+    void electionTimeoutIsRandomizedUpToTwiceItsValue() {
         Peer latest = Peer.oneOfThree(builder -> builder.randomInt(bound -> bound - 1));
         latest.tick(2 * Peer.ELECTION - 2);
         assertThat(latest.node.role()).isEqualTo(Role.FOLLOWER);
@@ -101,7 +101,7 @@ class ElectionTest {
     }
 
     @Test
-    void candidateFollowsWhoWasElectedInItsTerm() {
+    void candidateFollowsLeaderOfSameTerm() {
         Peer peer = plain();
         peer.node.campaign();
         peer.work();
@@ -122,7 +122,7 @@ class ElectionTest {
     }
 
     @Test
-    void votesOnlyForLogsThatHoldAsMuch() {
+    void votesOnlyForUpToDateLogs() {
         Peer peer = plain();
         List<Entry> entries = List.of(
                 Entry.proposal(Entry.NO_DATA).at(2, 2),
@@ -213,7 +213,7 @@ class ElectionTest {
     }
 
     @Test
-    void preVoteIsNoVote() {
+    void preVoteDoesNotRecordVote() {
         Peer peer = careful();
         peer.receive(preVote(2));
         peer.receive(new VoteRequest(3, 1, 2, false, 1, 1, false));
@@ -301,7 +301,7 @@ class ElectionTest {
     }
 
     @Test
-    void memberThatWasCutOffDisturbsNobody() {
+    void partitionedMemberDoesNotDisruptCluster() {
         Group group = Group.of(3).elect(1);
         long term = group.peer(1).node.term();
         group.cut(3);
@@ -322,7 +322,7 @@ class ElectionTest {
     }
 
     @Test
-    void forgottenLeaderDoesNotStandInTheWayOfVotes() {
+    void grantsVotesAfterForgettingLeader() {
         Group group = Group.of(3).elect(1);
         group.cut(1);
         group.peer(2).node.forgetLeader();

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** How much a leader sends ahead, keeps uncommitted, and hands out to be applied. */
+/** Tests the limits on in-flight appends, uncommitted entries and unapplied entries. */
 class FlowControlTest {
-    /** A leader with one follower in step and one that never answered. */
+    /** Returns a leader with one up-to-date follower and one that has never responded. */
     private static Peer leader(Consumer<RaftConfigBuilder> settings) {
         Peer leader = Peer.oneOfThree(settings).lead(2);
         leader.receive(AppendResponse.accepted(2, 1, 2, 2));
@@ -35,14 +35,14 @@ class FlowControlTest {
     }
 
     @Test
-    void appendsGoAheadOfTheirAnswers() {
+    void pipelinesAppends() {
         Peer leader = leader(builder -> {});
         propose(leader, 3, 1);
         assertThat(appendsTo(leader, 2)).extracting(Append::prevIndex).containsExactly(2L, 3L, 4L);
     }
 
     @Test
-    void onlyOneAppendToWhoHasNotAnswered() {
+    void sendsOneAppendToProbedFollower() {
         Peer leader = leader(builder -> {});
         propose(leader, 3, 1);
         assertThat(appendsTo(leader, 3)).isEmpty();
@@ -53,7 +53,7 @@ class FlowControlTest {
     }
 
     @Test
-    void noMoreMessagesAheadThanAllowed() {
+    void limitsInflightMessages() {
         Peer leader = leader(builder -> builder.maxInflightMessages(3));
         propose(leader, 10, 1);
         assertThat(appendsTo(leader, 2)).hasSize(3);
@@ -65,7 +65,7 @@ class FlowControlTest {
     }
 
     @Test
-    void noMoreBytesAheadThanAllowed() {
+    void limitsInflightBytes() {
         Peer leader = leader(builder -> builder.maxInflightBytes(250).maxSizePerMessage(200));
         propose(leader, 10, 100);
         assertThat(appendsTo(leader, 2)).hasSize(3);
@@ -90,7 +90,7 @@ class FlowControlTest {
     }
 
     @Test
-    void messagesAreCutToSize() {
+    void limitsMessageSize() {
         Peer leader = leader(builder -> builder.maxSizePerMessage(250));
         leader.node.propose(List.of(new byte[100], new byte[100], new byte[100], new byte[400], new byte[1]));
         leader.work();
@@ -145,7 +145,7 @@ class FlowControlTest {
     }
 
     @Test
-    void noMoreIsHandedOutThanMayBeUnapplied() {
+    void limitsUnappliedBytes() {
         Peer leader = leader(builder -> builder.asyncStorageWrites(true).maxCommittedSizePerReady(250));
         propose(leader, 5, 100);
         leader.takeReady();

@@ -14,9 +14,9 @@ import dev.quoin.consensus.raft.algorithm.support.Group;
 import dev.quoin.consensus.raft.algorithm.support.Peer;
 import org.junit.jupiter.api.Test;
 
-/** A leader hands over, and takes up again what it could not hand over. */
+/** Tests leadership transfers, including those that fail. */
 class LeaderTransferTest {
-    /** A leader whose follower 2 has everything, and whose follower 3 has not answered yet. */
+    /** Returns a leader whose follower 2 is up to date and whose follower 3 has not responded yet. */
     private static Peer leader() {
         Peer leader = Peer.oneOfThree(builder -> builder.checkQuorum(false)).lead(2);
         leader.receive(AppendResponse.accepted(2, 1, 2, 2));
@@ -25,7 +25,7 @@ class LeaderTransferTest {
     }
 
     @Test
-    void leadershipGoesWhereItIsSent() {
+    void transfersLeadershipToTarget() {
         Group group = Group.of(3).elect(1);
         group.peer(1).node.transferLeader(3);
         group.settle();
@@ -34,7 +34,7 @@ class LeaderTransferTest {
     }
 
     @Test
-    void followerPassesTheRequestOn() {
+    void followerForwardsTransferRequest() {
         Group group = Group.of(3).elect(1);
         group.peer(2).node.transferLeader(3);
         group.settle();
@@ -42,14 +42,14 @@ class LeaderTransferTest {
     }
 
     @Test
-    void whoHasEverythingMayCampaignAtOnce() {
+    void upToDateTransfereeCampaignsImmediately() {
         Peer leader = leader();
         leader.node.transferLeader(2);
         assertThat(leader.sent(TimeoutNow.class)).containsExactly(new TimeoutNow(1, 2, 2));
     }
 
     @Test
-    void whoLacksSomethingIsBroughtUpFirst() {
+    void laggingTransfereeCatchesUpFirst() {
         Peer leader = leader();
         leader.node.transferLeader(3);
         assertThat(leader.sent(TimeoutNow.class)).isEmpty();
@@ -77,7 +77,7 @@ class LeaderTransferTest {
     }
 
     @Test
-    void secondTransferTakesThePlaceOfTheFirst() {
+    void secondTransferReplacesFirst() {
         Peer leader = leader();
         leader.node.transferLeader(3);
         leader.node.transferLeader(2);
@@ -86,7 +86,7 @@ class LeaderTransferTest {
     }
 
     @Test
-    void transferToItselfOrALearnerIsNone() {
+    void ignoresTransferToSelfOrLearner() {
         ConfState learner = new ConfState(IdSet.of(1, 2), IdSet.EMPTY, IdSet.of(3), IdSet.EMPTY, false);
         Peer leader = Peer.create(1, learner, builder -> {}).lead(2);
         leader.node.transferLeader(1);
@@ -109,7 +109,7 @@ class LeaderTransferTest {
     }
 
     @Test
-    void campaignByTransferAsksNobodyFirst() {
+    void transferSkipsPreVote() {
         Peer follower = Peer.oneOfThree(builder -> {});
         follower.receive(new TimeoutNow(2, 1, 1));
         assertThat(follower.node.role()).isEqualTo(Role.CANDIDATE);
@@ -117,7 +117,7 @@ class LeaderTransferTest {
     }
 
     @Test
-    void leaderThatHandsOverStillReplicates() {
+    void leaderReplicatesDuringTransfer() {
         Peer leader = leader();
         leader.node.transferLeader(3);
         leader.receive(AppendResponse.accepted(3, 1, 2, 1));

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Logs are replicated as section 5.3 of the paper has it, and committed as 5.4.2 does. */
+/** Tests log replication and the commit rule (Raft paper, sections 5.3 and 5.4.2). */
 class LogReplicationTest {
     private static Peer peer() {
         return Peer.oneOfThree(builder -> builder.preVote(false).checkQuorum(false));
@@ -28,7 +28,7 @@ class LogReplicationTest {
         return Entry.proposal(("t" + term).getBytes(StandardCharsets.UTF_8)).at(term, index);
     }
 
-    /** Entries from an index on, one of each term given. */
+    /** Returns consecutive entries from an index on, one for each given term. */
     private static List<Entry> entries(long first, long... terms) {
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < terms.length; i++) {
@@ -45,7 +45,9 @@ class LogReplicationTest {
         return terms;
     }
 
-    /** A member with these terms in its log from index 2 on, none committed, in the last one's term. */
+    /**
+     * Returns a member with uncommitted entries of these terms from index 2 on. Its current term is the last of them.
+     */
     private static Peer withLog(long... terms) {
         Peer peer = peer();
         peer.receive(new Append(2, 1, terms[terms.length - 1], 1, 1, 1, entries(2, terms)));
@@ -107,8 +109,7 @@ class LogReplicationTest {
 
     @Test
     void onlyEntriesOfTheOwnTermAreCommittedByCounting() {
-        // Figure 8: entry 2 of term 2 comes to be in a majority of logs while term 4 begins, and could still be
-        // overwritten.
+        // Figure 8 of the Raft paper: entry 2 of term 2 reaches a majority in term 4, but could still be overwritten.
         Peer peer = withLog(2);
         peer.receive(new Heartbeat(2, 1, 3, 1, 0));
         peer.lead(3);
@@ -137,7 +138,7 @@ class LogReplicationTest {
     }
 
     @Test
-    void conflictingEntriesGiveWay() {
+    void overwritesConflictingEntries() {
         Peer peer = withLog(2, 2, 2, 2);
         peer.receive(new Append(3, 1, 3, 3, 2, 1, entries(4, 3)));
         assertThat(terms(peer)).containsExactly(2L, 2L, 3L);
@@ -174,7 +175,7 @@ class LogReplicationTest {
     }
 
     @Test
-    void followerCommitsOnlyWhatTheMessageVouchesFor() {
+    void followerCommitsOnlyUpToLastIndexOfAppend() {
         Peer peer = withLog(2, 2, 2, 2);
         peer.receive(new Append(3, 1, 3, 1, 1, 5, entries(2, 2)));
         assertThat(peer.node.committed()).isEqualTo(2);
@@ -240,7 +241,7 @@ class LogReplicationTest {
     }
 
     @Test
-    void followerPassesProposalsOn() {
+    void followerForwardsProposals() {
         Peer peer = peer();
         assertThat(peer.node.propose(new byte[] {1})).isEqualTo(StepResult.PROPOSAL_DROPPED);
         peer.receive(new Heartbeat(2, 1, 1, 1, 0));
@@ -252,21 +253,21 @@ class LogReplicationTest {
     }
 
     @Test
-    void followerKeepsProposalsIfToldTo() {
+    void followerDropsProposalsIfForwardingIsDisabled() {
         Peer peer = Peer.oneOfThree(builder -> builder.disableProposalForwarding(true));
         peer.receive(new Heartbeat(2, 1, 1, 1, 0));
         assertThat(peer.node.propose(new byte[] {1})).isEqualTo(StepResult.PROPOSAL_DROPPED);
     }
 
     @Test
-    void answersOfStrangersAreIgnored() {
+    void ignoresResponsesFromNonMembers() {
         Peer peer = peer().lead(2);
         assertThat(peer.node.step(AppendResponse.accepted(9, 1, 2, 2))).isEqualTo(StepResult.PEER_NOT_FOUND);
         assertThat(peer.node.step(new HeartbeatResponse(9, 1, 2, 0))).isEqualTo(StepResult.PEER_NOT_FOUND);
     }
 
     @Test
-    void commitBeyondTheLogIsNotBelieved() {
+    void rejectsCommitIndexBeyondLog() {
         Peer peer = peer();
         assertThatThrownBy(() -> peer.node.step(new Heartbeat(2, 1, 1, 9, 0)))
                 .isInstanceOf(InvariantViolation.class)

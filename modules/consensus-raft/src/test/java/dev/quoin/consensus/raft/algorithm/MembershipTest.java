@@ -25,10 +25,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/**
- * Members come and go as section 6 of the paper and the thesis have it; a configuration takes effect when it is
- * applied.
- */
+/** Tests membership changes (Raft thesis, chapter 4). A configuration takes effect when it is applied. */
 class MembershipTest {
     private static SingleChange voter(long id) {
         return new SingleChange(ChangeType.ADD_NODE, id);
@@ -49,7 +46,7 @@ class MembershipTest {
     }
 
     @Test
-    void votersComeAndGoOneByOne() {
+    void addsAndRemovesVotersOneAtATime() {
         Group group = Group.of(1).elect(1);
         group.propose(1, "a");
         for (long id = 2; id <= 3; id++) {
@@ -111,7 +108,7 @@ class MembershipTest {
     }
 
     @Test
-    void newLeaderChangesNothingBeforeItHasAppliedWhatItFound() {
+    void newLeaderRefusesChangesUntilItsLogIsApplied() {
         Peer leader = Peer.oneOfThree(builder -> {});
         Entry found = Entry.proposal(new byte[1]).at(1, 2);
         leader.receive(new Append(2, 1, 1, 1, 1, 1, List.of(found)));
@@ -207,7 +204,7 @@ class MembershipTest {
     }
 
     @Test
-    void leaderThatCouldNotHandOverLeavesTheJointConfigurationLater() {
+    void leaderLeavesJointConfigurationAfterFailedTransfer() {
         Group group = Group.of(3).elect(1);
         group.join(4);
         ConfChange change = new ConfChange(Transition.JOINT_IMPLICIT, List.of(voter(4)), Entry.NO_DATA);
@@ -221,9 +218,9 @@ class MembershipTest {
         assertThat(group.peer(1).node.config()).isEqualTo(ConfState.ofVoters(1, 2, 3, 4));
     }
 
-    /** A change that only its leader knew to be committed, before it crashed and lost what it had not written. */
+    /** Only the leader knew that the change was committed, and it crashed and lost its unwritten state. */
     @Test
-    void refusalTellsOfACommittedChangeByWhichTheVoteIsNotNeeded() {
+    void voteRejectionRevealsCommittedChangeThatMakesVoteUnnecessary() {
         Entry demotion =
                 ConfChangeCodec.singleProposal(1, learner(2), Entry.NO_DATA).at(1, 2);
         ConfState two = ConfState.ofVoters(1, 2);
@@ -272,7 +269,7 @@ class MembershipTest {
     }
 
     @Test
-    void removalOfAVoterCommitsWhatTheRestHolds() {
+    void removingVoterCommitsEntriesHeldByNewQuorum() {
         Group group = Group.of(2).elect(1);
         group.peer(1).node.proposeConfChange(ConfChange.of(gone(2)));
         group.peer(1).node.propose(new byte[] {'a'});
@@ -282,7 +279,7 @@ class MembershipTest {
     }
 
     @Test
-    void changeThatLeadsNowhereIsRefusedAndLeavesNoTrace() {
+    void rejectsInvalidChangeWithoutSideEffects() {
         Peer peer = Peer.oneOfThree(builder -> {});
         assertThatThrownBy(() -> peer.node.applyConfChange(ConfChange.leave()))
                 .isInstanceOf(ConfChangeException.class)
@@ -293,7 +290,7 @@ class MembershipTest {
     }
 
     @Test
-    void changeThatNobodyCanReadIsDropped() {
+    void dropsUndecodableChange() {
         Peer leader = Peer.oneOfThree(builder -> {}).lead(2);
         Entry damaged = new Entry(0, 0, EntryType.CONF_CHANGE, new byte[] {(byte) 0xff});
         assertThat(leader.node.proposeEntry(damaged)).isEqualTo(StepResult.PROPOSAL_DROPPED);

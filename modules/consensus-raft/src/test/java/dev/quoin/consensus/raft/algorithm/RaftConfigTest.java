@@ -8,7 +8,7 @@ import dev.quoin.consensus.raft.algorithm.read.ReadOnlyOption;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What a member is not started with. */
+/** Tests the validation of settings. */
 class RaftConfigTest {
     private static void refused(long id, String why, Consumer<RaftConfigBuilder> settings) {
         RaftConfigBuilder builder = RaftConfig.builder(id, new MemoryStorage()).randomInt(bound -> 0);
@@ -19,7 +19,7 @@ class RaftConfigTest {
     }
 
     @Test
-    void sensibleValuesAreTaken() {
+    void acceptsValidSettings() {
         RaftConfig config =
                 RaftConfig.builder(1, new MemoryStorage()).randomInt(bound -> 0).build();
         assertThat(config.preVote()).isTrue();
@@ -27,7 +27,7 @@ class RaftConfigTest {
     }
 
     @Test
-    void othersAreNamed() {
+    void reportsInvalidSettings() {
         refused(0, "cannot use none as id", b -> {});
         refused(-1, "cannot use local target as id", b -> {});
         refused(-2, "cannot use local target as id", b -> {});

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Holds the algorithm against the corpora of etcd's Raft, byte for byte, log lines included. Skipped where they are
- * absent.
+ * Compares the algorithm's output, including log lines, byte for byte with etcd's Raft test corpora. Skipped if they
+ * are absent.
  */
 class RaftCorporaTest {
     private static final AtomicInteger PASSED = new AtomicInteger();

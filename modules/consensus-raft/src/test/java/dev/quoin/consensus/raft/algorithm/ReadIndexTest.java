@@ -19,11 +19,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * Reads without writes: served only by who certainly leads, at an index that certainly holds all that was acknowledged.
- */
+/** Tests read index requests: only a confirmed leader serves them, at an index that covers all acknowledged writes. */
 class ReadIndexTest {
-    /** A leader that has committed in its term, up to index 2. */
+    /** Returns a leader that has committed index 2 in its own term. */
     private static Peer leader() {
         Peer leader = Peer.oneOfThree(builder -> {}).lead(2);
         leader.receive(AppendResponse.accepted(2, 1, 2, 2));
@@ -60,7 +58,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void answerToEarlierHeartbeatConfirmsNothing() {
+    void staleHeartbeatResponseDoesNotConfirmRead() {
         Peer leader = leader();
         leader.node.readIndex(7);
         long first = contextOfNextHeartbeat(leader);
@@ -73,7 +71,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void oneRoundServesAllThatWait() {
+    void oneRoundServesAllPendingReads() {
         Peer leader = leader();
         for (int id = 1; id <= 5; id++) {
             leader.node.readIndex(id);
@@ -164,7 +162,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void readsThatWaitAreForgottenWithTheTerm() {
+    void dropsPendingReadsOnTermChange() {
         Peer peer = leader();
         peer.node.readIndex(7);
         long old = contextOfNextHeartbeat(peer);
@@ -178,7 +176,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void readOfAnotherMemberIsAnsweredToIt() {
+    void sendsReadIndexToRequestingMember() {
         Peer leader = leader();
         leader.receive(new ReadIndex(3, 1, 7));
         leader.receive(new HeartbeatResponse(2, 1, 2, contextOfNextHeartbeat(leader)));
@@ -187,7 +185,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void followerWithoutLeaderAnswersNothing() {
+    void followerWithoutLeaderDropsReads() {
         Peer peer = Peer.oneOfThree(builder -> {});
         peer.node.readIndex(7);
         assertThat(peer.sent(ReadIndex.class)).isEmpty();
@@ -231,7 +229,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void leaseAnswersAtOnce() {
+    void leaseBasedReadIsServedImmediately() {
         Peer leader = Peer.oneOfThree(builder -> builder.readOnlyOption(ReadOnlyOption.LEASE_BASED))
                 .lead(2);
         leader.node.readIndex(6);

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** A follower for which the log no longer reaches back far enough gets a snapshot, and goes on from there. */
+/** Tests that a follower that needs compacted entries receives a snapshot and resumes replication after it. */
 class SnapshotTest {
     private static final ConfState MEMBERS = ConfState.ofVoters(1, 2, 3);
 
-    /** A leader with entries 2 to 11, a log that begins at 11, and a follower 3 that has nothing of it. */
+    /** Returns a leader that has appended entries 2 to 11 and compacted up to 10. Follower 3 has none of them. */
     private static Peer leader() {
         Peer leader = Peer.oneOfThree(builder -> {}).lead(2);
         for (int i = 0; i < 9; i++) {
@@ -34,7 +34,7 @@ class SnapshotTest {
         return leader;
     }
 
-    /** The same, with the snapshot for follower 3 on its way. */
+    /** Returns such a leader with a snapshot in flight to follower 3. */
     private static Peer leaderThatSent() {
         Peer leader = leader();
         leader.receive(new AppendResponse(3, 1, 2, 1, true, 0, 0));
@@ -48,7 +48,7 @@ class SnapshotTest {
     }
 
     @Test
-    void followerThatLacksCutEntriesGetsASnapshot() {
+    void sendsSnapshotToFollowerThatNeedsCompactedEntries() {
         Peer leader = leader();
         leader.receive(new AppendResponse(3, 1, 2, 1, true, 0, 0));
         assertThat(leader.sent(InstallSnapshot.class)).singleElement().satisfies(message -> {
@@ -59,7 +59,7 @@ class SnapshotTest {
     }
 
     @Test
-    void nothingElseIsSentMeanwhile() {
+    void pausesAppendsDuringSnapshot() {
         Peer leader = leaderThatSent();
         leader.propose("more");
         leader.receive(new HeartbeatResponse(3, 1, 2, 0));
@@ -106,7 +106,7 @@ class SnapshotTest {
     }
 
     @Test
-    void deliveredSnapshotIsWhereProbingBegins() {
+    void probesAfterDeliveredSnapshot() {
         Peer leader = leaderThatSent();
         leader.node.reportSnapshot(3, true);
         assertThat(follower(leader).state()).isEqualTo(ProgressState.PROBE);
@@ -117,7 +117,7 @@ class SnapshotTest {
     }
 
     @Test
-    void followerThatIsNotHeardOfGetsNoSnapshot() {
+    void inactiveFollowerGetsNoSnapshot() {
         Peer leader = leader();
         leader.tick(Peer.ELECTION);
         leader.receive(AppendResponse.accepted(2, 1, 2, 11));
@@ -146,7 +146,7 @@ class SnapshotTest {
     }
 
     @Test
-    void nothingIsAppliedAndNobodyCampaignsWhileASnapshotIsInstalled() {
+    void doesNotApplyOrCampaignDuringSnapshotInstallation() {
         Peer peer = Peer.oneOfThree(builder -> builder.asyncStorageWrites(true));
         peer.node.step(new InstallSnapshot(2, 1, 3, new Snapshot(20, 2, MEMBERS, Entry.NO_DATA)));
         peer.node.step(new Append(
@@ -180,7 +180,7 @@ class SnapshotTest {
     }
 
     @Test
-    void snapshotOfWhatIsInTheLogOnlyMovesTheCommitIndex() {
+    void snapshotMatchingLogOnlyAdvancesCommitIndex() {
         Peer peer = Peer.oneOfThree(builder -> {});
         peer.receive(
                 new Append(2, 1, 1, 1, 1, 1, List.of(Entry.proposal(new byte[1]).at(1, 2))));

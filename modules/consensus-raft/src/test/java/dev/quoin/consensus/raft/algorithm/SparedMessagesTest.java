@@ -17,9 +17,9 @@ import dev.quoin.consensus.raft.algorithm.support.Peer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Messages from which nobody learns anything are left out, and no others. */
+/** Tests that redundant messages, and only those, are omitted. */
 class SparedMessagesTest {
-    /** A leader that has committed in its term, up to index 2. */
+    /** Returns a leader that has committed index 2 in its own term. */
     private static Peer leader(ConfState members) {
         Peer leader =
                 Peer.create(1, members, builder -> builder.sparesMessages(true)).lead(2);
@@ -36,7 +36,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void onlyWhatTellsTheCommitIndexAsksForNoAnswer() {
+    void onlyCommitOnlyAppendsAreQuiet() {
         Peer leader = leader();
         leader.node.tellCommit();
         leader.work();
@@ -49,7 +49,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void whatComesUpInOneRoundIsSentTogether() {
+    void batchesUpdatesOfOneRound() {
         Peer leader = busyLeader();
         // An acknowledgement moves the commit index, and there are proposals as well.
         leader.node.step(AppendResponse.accepted(3, 1, 2, 3));
@@ -63,7 +63,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void commitForWhichNobodyWaitsGoesWithTheNextEntries() {
+    void defersUnawaitedCommitUntilNextEntries() {
         Peer leader = busyLeader();
         leader.receive(AppendResponse.accepted(2, 1, 2, 3));
         leader.receive(AppendResponse.accepted(3, 1, 2, 3));
@@ -76,7 +76,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void whoeverPassedAProposalOnHearsOfItsCommitAtOnce() {
+    void sendsCommitImmediatelyToProposingFollower() {
         Peer leader = busyLeader();
         leader.receive(new Propose(3, 1, List.of(Entry.proposal("b".getBytes()))));
         leader.takeSent();
@@ -88,7 +88,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void whoeverReadsHearsOfTheCommitAtOnce() {
+    void sendsCommitImmediatelyToReadingFollower() {
         Peer leader = busyLeader();
         leader.receive(AppendResponse.accepted(2, 1, 2, 3));
         leader.takeSent();
@@ -98,7 +98,7 @@ class SparedMessagesTest {
                         new ReadIndexResponse(1, 3, 2, 3, 7), new Append(1, 3, 2, 3, 2, 3, List.of(), true));
     }
 
-    /** Both followers have everything but the last entry, with index 3, which is on its way to them. */
+    /** Returns a leader whose last entry, index 3, is in flight to both followers. They have all earlier entries. */
     private static Peer busyLeader() {
         Peer leader = leader();
         leader.receive(AppendResponse.accepted(3, 1, 2, 2));
@@ -109,7 +109,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void whoeverLeadsNoMoreSendsNothingOfTheRound() {
+    void formerLeaderDropsDeferredUpdates() {
         Peer leader = leader();
         leader.takeSent();
         leader.node.propose("a".getBytes());
@@ -119,7 +119,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void whatIsSentAgainAfterALossAsksForAnAnswer() {
+    void appendResentAfterLossRequiresResponse() {
         Peer leader = leader();
         leader.node.propose("a".getBytes());
         leader.work();
@@ -129,7 +129,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void followerAnswersAQuietAppendOnlyToRefuseIt() {
+    void followerRespondsToQuietAppendOnlyToRejectIt() {
         Peer peer = follower();
         peer.receive(new Append(2, 1, 1, 1, 1, 1, List.of(), true));
         assertThat(peer.sent(AppendResponse.class)).isEmpty();
@@ -138,7 +138,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void questionOfAFollowerMakesAQuorumOfThree() {
+    void followerReadRequestConfirmsLeaderOfThree() {
         Peer leader = leader();
         leader.takeSent();
         leader.receive(new ReadIndex(3, 1, 7, 2));
@@ -146,7 +146,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void followerSaysInWhichTermItAsks() {
+    void followerReadRequestCarriesItsTerm() {
         Peer peer = follower();
         peer.receive(new Heartbeat(2, 1, 4, 1, 0));
         peer.takeSent();
@@ -156,7 +156,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void questionOfAnotherTermConfirmsNothing() {
+    void readRequestFromOtherTermDoesNotConfirmLeader() {
         Peer leader = leader();
         leader.receive(new ReadIndex(3, 1, 7, 1));
         leader.receive(new ReadIndex(3, 1, 8, 0));
@@ -164,7 +164,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void questionOfOneIsNoQuorumOfFive() {
+    void singleReadRequestDoesNotConfirmLeaderOfFive() {
         Peer leader = Peer.create(
                 1,
                 ConfState.ofVoters(1, 2, 3, 4, 5),
@@ -181,7 +181,7 @@ class SparedMessagesTest {
     }
 
     @Test
-    void questionOfALearnerConfirmsNothing() {
+    void learnerReadRequestDoesNotConfirmLeader() {
         ConfState members = new ConfState(IdSet.of(1, 2, 3), IdSet.EMPTY, IdSet.of(4), IdSet.EMPTY, false);
         Peer leader = leader(members);
         leader.receive(new ReadIndex(4, 1, 7, 2));

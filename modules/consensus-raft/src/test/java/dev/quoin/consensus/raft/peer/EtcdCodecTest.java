@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Messages to and from an etcd, held against protobuf's own reading of etcd's definition. */
+/** Checks the etcd codec against the protobuf library's parsing of etcd's message definition. */
 class EtcdCodecTest {
     private static final long A = 0x8e9e05c52164694dL;
     private static final long B = 0x91bc3c398fb3c146L;
@@ -45,7 +45,7 @@ class EtcdCodecTest {
             new Entry(300, 70001, EntryType.CONF_CHANGE, LARGE),
             new Entry(301, 70002, EntryType.NORMAL, Entry.NO_DATA));
 
-    /** Every kind, without what an etcd does not know. */
+    /** Returns a message of every type, without Quoin's extensions. */
     static Stream<PeerMessage> messages() {
         ConfState members = new ConfState(IdSet.of(A, B), IdSet.of(A), IdSet.of(5), IdSet.of(6, 7), true);
         return Stream.of(
@@ -70,7 +70,7 @@ class EtcdCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void everyKindComesBackAsItWas(PeerMessage message) throws Exception {
+    void everyMessageTypeRoundTrips(PeerMessage message) throws Exception {
         byte[] encoded = encode(message);
         Message read = Message.parseFrom(encoded);
         assertThat(read.getType().getNumber()).isEqualTo(message.type().code());
@@ -78,13 +78,13 @@ class EtcdCodecTest {
         assertThat(read.getEntriesList())
                 .allMatch(entry -> entry.getUnknownFields().asMap().isEmpty());
         assertThat(text(EtcdCodec.decode(encoded))).isEqualTo(text(message));
-        // As an etcd may write it: with all fields in protobuf's order.
+        // etcd may write all fields, in protobuf's order.
         assertThat(text(EtcdCodec.decode(read.toByteArray()))).isEqualTo(text(message));
     }
 
     @ParameterizedTest
     @MethodSource("messages")
-    void whatIsCutOrDamagedIsRefusedOrAnotherMessage(PeerMessage message) {
+    void corruptInputIsRejectedOrDecodesToAnotherMessage(PeerMessage message) {
         byte[] bytes = encode(message);
         for (int at = 0; at < Math.min(bytes.length, 300); at++) {
             byte[] cut = Arrays.copyOf(bytes, at);
@@ -101,7 +101,7 @@ class EtcdCodecTest {
     }
 
     @Test
-    void anEtcdIsToldWhatItNeedsToKnow() throws Exception {
+    void encodesFieldsThatEtcdRequires() throws Exception {
         Message transfer = Message.parseFrom(encode(new VoteRequest(A, B, 9, false, 10, 11, true)));
         assertThat(transfer.getContext().toStringUtf8()).isEqualTo("CampaignTransfer");
         Message refused = Message.parseFrom(encode(new AppendResponse(A, B, 9, 10, true, 11, 12)));
@@ -126,7 +126,7 @@ class EtcdCodecTest {
     }
 
     @Test
-    void whatAnEtcdTellsOnlyItselfIsRefused() {
+    void rejectsEtcdLocalMessageTypes() {
         for (MessageType type : List.of(MessageType.MsgHup, MessageType.MsgForgetLeader, MessageType.MsgStorageApply)) {
             byte[] bytes = Message.newBuilder().setType(type).build().toByteArray();
             assertThatThrownBy(() -> EtcdCodec.decode(bytes)).isInstanceOf(IllegalArgumentException.class);
@@ -149,7 +149,7 @@ class EtcdCodecTest {
         return joined.toByteArray();
     }
 
-    /** Records compare arrays by identity. */
+    /** Formats a message for comparison, because records compare arrays by identity. */
     private static String text(PeerMessage message) {
         String entries = message instanceof Append append ? data(append.entries()) : "";
         return message.toString().replaceAll("\\[B@[0-9a-f]+", "bytes") + entries;

@@ -39,7 +39,7 @@ class PeerCodecTest {
             new Entry(300, 70001, EntryType.CONF_CHANGE, LARGE),
             new Entry(301, 70002, EntryType.CONF_CHANGE_V2, Entry.NO_DATA));
 
-    /** Every kind, with every number different, so that none can be taken for another. */
+    /** Returns a message of every type, with distinct field values so that swapped fields are detected. */
     static Stream<PeerMessage> messages() {
         ConfState members = new ConfState(IdSet.of(A, B), IdSet.of(A), IdSet.of(5), IdSet.of(6, 7), true);
         return Stream.of(
@@ -65,7 +65,7 @@ class PeerCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void everyKindComesBackAsItWas(PeerMessage message) {
+    void everyMessageTypeRoundTrips(PeerMessage message) {
         PeerCodec.Numbered decoded = PeerCodec.decode(join(PeerCodec.encode(message, 77)));
         assertThat(text(decoded.message())).isEqualTo(text(message));
         assertThat(decoded.number()).isEqualTo(message instanceof Propose ? 77 : 0);
@@ -116,7 +116,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void aFutureVersionIsNamed() {
+    void reportsUnknownVersion() {
         byte[] bytes = join(PeerCodec.encode(new TimeoutNow(A, B, 9), 77));
         bytes[0] = 2;
         assertThatThrownBy(() -> PeerCodec.decode(bytes)).hasMessage("peer message of version 2, this member knows 1");

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** While somebody reads, most writes wait before the log, where no read waits for them. */
+/** Tests that, while clients read, most writes wait outside the log so that they do not delay reads. */
 class AdmissionTest {
     private static final int WRITES = 100;
     private static final String LARGE = "x".repeat((10 << 10) - 3);
-    /** They fill the usual window of 160 KiB. */
+    /** The number of writes that fill the default window of 160 KiB. */
     private static final int UNDER_WAY = 16;
 
     private SimCluster cluster = new SimCluster(1, new RaftProvider(), Map.of(), 3);
@@ -30,7 +30,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aLeaderTakesFewWritesAtATimeUntilNobodyReadsAnyMore() {
+    void leaderLimitsInflightWritesUntilReadsStop() {
         SimMember leader = cluster.awaitLeader();
         cluster.network().isolate(leader.id(), List.of(1L, 2L, 3L));
         leader.node().readIndex(new Answer<>());
@@ -45,7 +45,7 @@ class AdmissionTest {
 
     @ParameterizedTest
     @CsvSource({"0,100", "1,1", "256KiB,26"})
-    void anOperatorChoosesTheWindow(String window, long expected) {
+    void writeWindowIsConfigurable(String window, long expected) {
         cluster = new SimCluster(1, new RaftProvider(), Map.of("write-window-bytes", window), 3);
         cluster.startAll();
         SimMember leader = cluster.awaitLeader();

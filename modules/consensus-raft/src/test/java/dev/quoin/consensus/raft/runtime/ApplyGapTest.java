@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** While more is committed than applied by more than the gap, proposals are refused; none that was taken is lost. */
+/** Tests that proposals are refused while the apply backlog exceeds its limit, and that accepted ones are not lost. */
 class ApplyGapTest {
     @Test
     void refusesWhileApplyingLagsTooFarBehind() {
@@ -25,7 +25,7 @@ class ApplyGapTest {
         assertThat(takenDuringTheApplyOf(100, "5", Priority.URGENT)).isFalse();
     }
 
-    /** Whether a proposal is taken while the first of some entries that were committed together is applied. */
+    /** Returns true if a proposal is accepted while the first entry of a committed batch is being applied. */
     private static boolean takenDuringTheApplyOf(int entries, String gap, Priority priority) {
         SimCluster cluster = new SimCluster(1, new RaftProvider(), Map.of("max-apply-gap", gap), 1);
         cluster.startAll();

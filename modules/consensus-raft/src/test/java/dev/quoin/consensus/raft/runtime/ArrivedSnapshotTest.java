@@ -14,16 +14,16 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A member dies when its log begins at a snapshot already, and its state machine has not taken that snapshot yet. */
+/** Tests a crash after the log was truncated to a snapshot but before the state machine installed it. */
 class ArrivedSnapshotTest {
     final SimCluster cluster =
             new SimCluster(1, new RaftProvider(), Map.of("snapshot-count", "20", "snapshot-catchup-entries", "10"), 3);
 
     @Test
-    void itIsInstalledAtTheNextStart() throws IOException {
+    void installsSnapshotAtNextStart() throws IOException {
         SimMember late = dieBeforeInstalling();
         assertThat(late.machine().appliedIndex()).isLessThan(50);
-        // Nobody is there to send it again.
+        // Stop the other members, so that the snapshot cannot be resent.
         cluster.members().stream().filter(SimMember::isRunning).forEach(SimMember::stop);
         late.start();
         cluster.simulation().runUntilIdle();
@@ -32,7 +32,7 @@ class ArrivedSnapshotTest {
     }
 
     @Test
-    void itWaitsForRoom() throws IOException {
+    void installationWaitsForFreeSpace() throws IOException {
         SimMember late = dieBeforeInstalling();
         int[] attempts = new int[1];
         late.host().disk().inject((operation, path) -> {
@@ -49,7 +49,7 @@ class ArrivedSnapshotTest {
     }
 
     @Test
-    void aDamagedOneEndsTheProcessRatherThanItsData() throws IOException {
+    void corruptSnapshotStopsProcessAndPreservesData() throws IOException {
         SimMember late = dieBeforeInstalling();
         Path file = snapshotFiles(late).getFirst();
         late.host().disk().flipBit(file, 8L * 200);
@@ -64,7 +64,7 @@ class ArrivedSnapshotTest {
     }
 
     @Test
-    void withoutItTheLogIsRefused() throws IOException {
+    void rejectsLogIfSnapshotIsMissing() throws IOException {
         SimMember late = dieBeforeInstalling();
         late.host().disk().delete(snapshotFiles(late).getFirst());
         assertThatThrownBy(late::start)

@@ -14,10 +14,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Set;
 
-/**
- * An engine that offers no extra passes the kit when it refuses all of them: this one, with nothing but what every
- * engine has.
- */
+/** Tests that an engine without optional capabilities passes the conformance kit by refusing them. */
 class DecliningEngineTest extends ConsensusConformance {
     @Override
     protected ConsensusProvider provider() {
@@ -54,7 +51,7 @@ class DecliningEngineTest extends ConsensusConformance {
         }
     }
 
-    /** The node as it is, but for the two methods that are extras. */
+    /** Wraps a node so that it refuses the two optional methods. */
     private static ConsensusNode plain(ConsensusNode node) {
         return (ConsensusNode) Proxy.newProxyInstance(
                 ConsensusNode.class.getClassLoader(), new Class<?>[] {ConsensusNode.class}, (proxy, method, given) -> {

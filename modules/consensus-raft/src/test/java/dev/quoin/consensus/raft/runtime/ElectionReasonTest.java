@@ -9,12 +9,12 @@ import dev.quoin.testkit.consensus.SimMember;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The metrics of whoever began an election tell why; in virtual time. */
+/** Tests, in virtual time, that a member's metrics report why it started an election. */
 class ElectionReasonTest {
     private final SimCluster cluster = new SimCluster(1, new RaftProvider(), Map.of(), 3);
 
     @Test
-    void isTheFirstLeadersAbsence() {
+    void reportsNoKnownLeader() {
         cluster.startAll();
         cluster.awaitLeader();
         assertThat(isTold("no leader is known")).isTrue();
@@ -23,7 +23,7 @@ class ElectionReasonTest {
     }
 
     @Test
-    void isTheLeadersSilence() {
+    void reportsLeaderTimeout() {
         cluster.startAll();
         cluster.awaitLeader().kill();
         cluster.awaitLeader();
@@ -32,7 +32,7 @@ class ElectionReasonTest {
     }
 
     @Test
-    void isTheLeadersWish() {
+    void reportsLeadershipTransfer() {
         cluster.startAll();
         SimMember leader = cluster.awaitLeader();
         SimMember next = cluster.members().stream()

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** How soon a cluster that starts has its first leader; in virtual time. */
+/** Tests, in virtual time, how soon a new cluster elects its first leader. */
 class FirstElectionTest {
     private static final long ELECTION_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
@@ -18,7 +18,7 @@ class FirstElectionTest {
     }
 
     @Test
-    void waitsForItWhereItIsToldTo() {
+    void waitsFullTimeoutIfTickAdvanceIsDisabled() {
         assertThat(untilLed("false")).isGreaterThan(ELECTION_TIMEOUT);
     }
 

@@ -48,7 +48,7 @@ class RaftOptionsTest {
                 "segment-bytes | 1KiB | invalid value \"1KiB\" for --raft-segment-bytes: must be at least 64KiB",
                 "cache-bytes | x | invalid value \"x\" for --raft-cache-bytes: not a number of bytes"
             })
-    void whatMakesNoSenseIsNamed(String key, String value, String message) {
+    void reportsInvalidOptions(String key, String value, String message) {
         assertThatThrownBy(() -> options(Map.of(key, value)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage(message);

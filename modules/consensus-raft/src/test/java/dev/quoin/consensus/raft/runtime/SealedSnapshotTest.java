@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The same on disks that want files to be encrypted. */
+/** Runs the inherited tests with encryption enabled. */
 class SealedSnapshotTest extends ArrivedSnapshotTest {
     SealedSnapshotTest() {
         for (SimMember member : cluster.members()) {
@@ -23,7 +23,7 @@ class SealedSnapshotTest extends ArrivedSnapshotTest {
     }
 
     @Test
-    void whatHasArrivedCannotBeRead() throws IOException {
+    void receivedSnapshotIsEncrypted() throws IOException {
         SimMember late = dieBeforeInstalling();
         byte[] file = late.host().disk().content(snapshotFiles(late).getFirst());
         assertThat(new String(file, StandardCharsets.ISO_8859_1)).doesNotContain("c19", "d19");

@@ -59,7 +59,7 @@ class SlowApplyTest {
     }
 
     @Test
-    void lastVoterNeedsReadBarrierUntilItHasAppliedWhatTheRemovedOneAcknowledged() {
+    void lastVoterNeedsReadBarrierUntilRemovedVotersWritesAreApplied() {
         SimCluster cluster = started(1);
         SimMember leader = cluster.awaitLeader();
         SimMember removed = join(cluster, leader, Kind.ADD_VOTER);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What cannot be committed at the moment waits: in the log up to a bound, and in front of the log beyond it. */
+/** Tests that proposals that cannot be committed yet wait in the log up to a limit, and in the queue beyond it. */
 class UncommittedTest {
     private static final int FITTING = 16;
     private static final String LARGE = "x".repeat((1 << 20) / FITTING - 8);
@@ -50,7 +50,7 @@ class UncommittedTest {
         SimMember member = cluster.awaitLeader();
         member.host().disk().setMaxSyncNanos(Duration.ofMinutes(5).toNanos());
         List<String> proposed = new ArrayList<>();
-        // More rounds than the log thread's inbox has places.
+        // More rounds than the log thread's inbox can hold.
         for (int i = 0; i < 3000; i++) {
             SimCluster.Proposal proposal = cluster.propose(member, "c" + i);
             cluster.simulation().runFor(Duration.ofMillis(1));

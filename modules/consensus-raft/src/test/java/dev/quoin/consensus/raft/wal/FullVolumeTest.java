@@ -12,9 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A log on a volume that is full gives up what it does not need, then waits, and loses nothing. */
+/** Tests that a log on a full volume deletes obsolete segments, then waits for space, and loses nothing. */
 class FullVolumeTest {
-    /** Keeps many files to be looked at, while there is room. */
+    /** Options that keep many obsolete segments while space allows. */
     private static final LogOptions KEEPS = new LogOptions(4096, 1024, 200, 50);
 
     private static final int ENTRIES = 400;
@@ -23,7 +23,7 @@ class FullVolumeTest {
     private final SimDisk disk = Logs.disk(1);
 
     @Test
-    void waitsAtWhateverWriteFindsNoRoom() {
+    void anyWriteWaitsForFreeSpace() {
         int[] waits = new int[1];
         disk.setCapacity(CAPACITY);
         disk.whenFull(() -> {
@@ -40,7 +40,7 @@ class FullVolumeTest {
     }
 
     @Test
-    void keepsNothingToBeLookedAtWithoutRoom() {
+    void deletesObsoleteSegmentsIfVolumeIsFull() {
         LogStore log = LogStore.open(disk, DIRECTORY, IDENTITY, KEEPS);
         append(log, 1, ENTRIES);
         log.compact(ENTRIES - 1, ConfState.EMPTY);

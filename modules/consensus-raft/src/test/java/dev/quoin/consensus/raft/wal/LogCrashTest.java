@@ -15,14 +15,14 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * A process writes a log and dies at any operation on the disk, or the power goes, again and again. What was synced is
- * always found again, what was not may be found, and nothing else ever is.
+ * Tests repeated process crashes and power failures at any disk operation. Recovery must find all synced data, may find
+ * unsynced data, and must find nothing else.
  */
 class LogCrashTest {
     private static final ConfState MEMBERS = ConfState.ofVoters(1, 2, 3);
 
     @Test
-    void whatWasSyncedSurvivesADeathAtEveryOperation() {
+    void syncedDataSurvivesCrashAtEveryOperation() {
         for (int operation = 1; operation <= 150; operation++) {
             for (int seed = 0; seed < 8; seed++) {
                 new Life(seed).liveAndDie(operation, 3);
@@ -31,7 +31,7 @@ class LogCrashTest {
     }
 
     @Test
-    void whatWasSyncedSurvivesManyDeaths() {
+    void syncedDataSurvivesRepeatedCrashes() {
         for (int seed = 1000; seed < 1300; seed++) {
             Life life = new Life(seed);
             life.liveAndDie(1 + life.random.nextInt(300), 12);
@@ -60,7 +60,7 @@ class LogCrashTest {
                 try {
                     write(open());
                 } catch (ProcessEnded ended) {
-                    // The usual way to go.
+                    // The expected outcome.
                 }
                 disk.heal();
                 if (random.nextBoolean()) {
@@ -76,7 +76,9 @@ class LogCrashTest {
             open().close();
         }
 
-        /** Encrypted by one key or another, or not: then the log is written again, and it may die in that too. */
+        /**
+         * Returns a random encryption setting. A change rewrites the log, and the process may crash during that too.
+         */
         private SimSealing anySealing(int death) {
             boolean on = random.nextInt(3) > 0;
             String[] keys = random.nextBoolean() ? new String[] {"a", "b"} : new String[] {"b", "a"};
@@ -135,7 +137,7 @@ class LogCrashTest {
         }
 
         private void compact(LogStore log) {
-            // Compacting what the log may not yet hold durably would be wrong of the caller.
+            // The caller must not compact entries that may not be durable yet.
             log.flush(true);
             model.synced();
             long start = model.latest().start();

@@ -22,8 +22,8 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever happens to the files: what was synced is found again, or the log is refused with the file and the offset; it
- * never shrinks silently.
+ * Tests that after any file corruption the log either recovers all synced data or fails with the file and offset. It
+ * must never shrink silently.
  */
 class LogDamageTest {
     final SimDisk disk = Logs.disk(3);
@@ -35,7 +35,7 @@ class LogDamageTest {
         int refused = 0;
         for (Path segment : Logs.segments(disk)) {
             long bits = 8L * disk.content(segment).length;
-            // Every byte, each with another of its bits; all bits of the first records.
+            // Flip all bits of the first records, then about one bit per byte at varying positions.
             for (long bit = 0; bit < bits; bit += bit < 8 * 200 ? 1 : 9) {
                 disk.flipBit(segment, bit);
                 refused += isRefused(segment, "bit " + bit) ? 1 : 0;
@@ -72,7 +72,7 @@ class LogDamageTest {
             for (int size = 0; size < before.length; size += 7) {
                 if (segment.equals(Logs.segments(disk).getLast())
                         && recordEnds(segment).contains((long) size)) {
-                    // It cannot be told from a log that was never longer.
+                    // This is indistinguishable from a log that was never longer.
                     continue;
                 }
                 setSize(segment, size);
@@ -180,7 +180,7 @@ class LogDamageTest {
         LogStore log = Logs.open(disk);
         SplittableRandom random = new SplittableRandom(11);
         while (Logs.segments(disk).size() < 2 || written.size() < 30) {
-            // Without stretches of zeros: in the very last batch those look as if a sector had never arrived.
+            // Avoid runs of zeros, which in the last batch look like a missing sector.
             List<Entry> batch = List.of(text(random, log.lastIndex() + 1), text(random, log.lastIndex() + 2));
             written.addAll(batch);
             log.append(batch, new HardState(1, 1, log.lastIndex() - 2));
@@ -196,14 +196,14 @@ class LogDamageTest {
         return Logs.entry(1, index, Long.toHexString(random.nextLong()).repeat(random.nextInt(20)));
     }
 
-    /** Returns whether the log was refused; if not, all must be there. */
+    /** Returns true if the log was refused. Otherwise checks that it is complete. */
     private boolean isRefused(Path damaged, String how) {
         try {
             assertThat(Logs.texts(Logs.all(Logs.open(disk)))).as(how).isEqualTo(Logs.texts(written));
             return false;
         } catch (ClusterException refusal) {
             assertThat(refusal.reason()).as(how).isEqualTo(Reason.CORRUPT);
-            // A damaged segment may also show by not fitting to the one that follows it.
+            // Corruption may also be detected as a mismatch with the next segment.
             assertThat(refusal).as(how + " of " + damaged).hasMessageMatching(".*\\.log.*(offset \\d+: |belongs to).*");
             return true;
         } finally {
@@ -237,7 +237,7 @@ class LogDamageTest {
         }
     }
 
-    /** Where the last epoch of a segment begins, and where its records end. */
+    /** The start offset of a segment's last epoch, and the end offset of its records. */
     private record Extent(long lastEpoch, long end) {}
 
     private Extent extent(Path segment) throws IOException {

@@ -5,15 +5,16 @@ import dev.quoin.consensus.raft.algorithm.message.HardState;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What a log must hold: the states that it may be found in after a crash, from what is durable for certain to what was
- * written last.
- */
+/** Models the states that a log may have after a crash, from the last synced state to the last written one. */
 final class LogModel {
     private final List<State> possible = new ArrayList<>();
     private final List<HardState> hardStates = new ArrayList<>();
 
-    /** @param start the entry before the first one */
+    /**
+     * One possible state.
+     *
+     * @param start the index before the first entry
+     */
     record State(long start, List<String> entries) {
         long last() {
             return start + entries.size();
@@ -53,13 +54,13 @@ final class LogModel {
         possible.add(new State(index, List.of()));
     }
 
-    /** All that was written is durable. */
+    /** Marks all writes as durable. */
     void synced() {
         possible.subList(0, possible.size() - 1).clear();
         hardStates.subList(0, hardStates.size() - 1).clear();
     }
 
-    /** Whether this is what a crash may have left, and if so, nothing else is possible from now on. */
+    /** Returns true if a crash could have left this state, and then makes it the only possible one. */
     boolean accepts(State found, HardState foundHard) {
         boolean known = hardStates.stream()
                 .anyMatch(given -> given.term() == foundHard.term() && given.vote() == foundHard.vote());

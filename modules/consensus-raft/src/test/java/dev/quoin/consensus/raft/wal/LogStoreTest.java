@@ -41,7 +41,7 @@ class LogStoreTest {
     }
 
     @Test
-    void whatWasFlushedIsThereAgain() {
+    void recoversFlushedEntries() {
         LogStore log = open(disk);
         log.append(List.of(entry(1, 1, "a"), entry(1, 2, "")), new HardState(1, 7, 0));
         log.append(List.of(entry(2, 3, "c")), new HardState(2, 8, 2));
@@ -56,7 +56,7 @@ class LogStoreTest {
     }
 
     @Test
-    void entriesThatLeftTheMemoryAreReadFromDisk() {
+    void readsEvictedEntriesFromDisk() {
         LogStore log = open(disk);
         List<Entry> entries = List.of(entry(1, 1, "a"), entry(1, 2, "b"));
         log.append(entries, new HardState(1, 7, 0));
@@ -176,7 +176,7 @@ class LogStoreTest {
     }
 
     @Test
-    void openingReadsOnlyWhatCompactionLeft() {
+    void openReadsOnlyLiveSegments() {
         LogStore log = open(disk);
         fill(log, 20);
         log.compact(log.lastIndex() - 1, MEMBERS);
@@ -231,7 +231,7 @@ class LogStoreTest {
     }
 
     @Test
-    void afterAFailedSyncNothingIsTakenForDurableThatIsNot() {
+    void entriesRecoveredAfterFailedSyncAreDurable() {
         for (int seed = 0; seed < 100; seed++) {
             SimDisk failing = Logs.disk(seed);
             LogStore log = open(failing);
@@ -243,7 +243,7 @@ class LogStoreTest {
                     .isInstanceOf(ClusterException.class)
                     .hasMessageContaining("Input/output error")
                     .hasMessageContaining(".log");
-            // The process ends and starts again; what it then finds counts as durable from there on.
+            // The process restarts. The recovered entries must be durable from then on.
             failing.closeAll();
             long found = open(failing).lastIndex();
             failing.crash();

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** What the tests of the log share. */
+/** Shared fixtures for the log tests. */
 final class Logs {
     static final Path DIRECTORY = Path.of("/member/raft");
     static final MemberIdentity IDENTITY = new MemberIdentity(0xc1, 0x11);
 
-    /** Small enough that a few entries fill a segment, and that hardly any is in memory. */
+    /** Options under which a few entries fill a segment and almost none are cached. */
     static final LogOptions SMALL = new LogOptions(4096, 1024, 200, 1);
 
     private Logs() {}
@@ -48,7 +48,7 @@ final class Logs {
         return new Entry(term, index, EntryType.NORMAL, data.getBytes(java.nio.charset.StandardCharsets.UTF_8));
     }
 
-    /** Entries of random types with random data of random size, sometimes empty, sometimes all zeros. */
+    /** Returns entries of random types with random data of random size, sometimes empty, sometimes all zeros. */
     static List<Entry> entries(RandomGenerator random, long term, long from, int count) {
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -70,7 +70,7 @@ final class Logs {
         return all;
     }
 
-    /** Entries compare by identity of their data; this makes them comparable by content. */
+    /** Formats an entry for comparison by content, because entries compare their data by identity. */
     static String text(Entry entry) {
         return entry.index() + "/" + entry.term() + "/" + entry.type().code() + "/"
                 + java.util.HexFormat.of().formatHex(entry.data());

@@ -18,21 +18,18 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/**
- * Looking at a log from outside shows what its owner would find, whatever the owner is about to do, and leaves no
- * trace.
- */
+/** Tests that a read-only view shows the same entries as the log's owner, even during writes, and modifies nothing. */
 class ReadOnlyLogTest {
     private final SimDisk disk = Logs.disk(5);
 
     @Test
-    void showsWhatTheOwnerHasWhileItWrites() {
+    void showsOwnersEntriesDuringWrites() {
         for (int seed = 0; seed < 40; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             SimDisk files = Logs.disk(seed);
             LogStore log = Logs.open(files);
             for (int round = 0; round < 25; round++) {
-                // A later term may override what an earlier leader left behind.
+                // A later term may overwrite entries of an earlier leader.
                 long from = random.nextInt(3) == 0
                         ? Math.max(log.firstIndex(), log.lastIndex() - random.nextInt(5))
                         : log.lastIndex() + 1;
@@ -59,7 +56,7 @@ class ReadOnlyLogTest {
     }
 
     @Test
-    void showsWhatTheOwnerHasGivenUpForAsLongAsItIsThere() {
+    void showsCompactedEntriesWhileTheirSegmentsExist() {
         LogOptions keepsThree = new LogOptions(4096, 1024, 200, 3);
         LogStore log = LogStore.open(disk, Logs.DIRECTORY, Logs.IDENTITY, keepsThree);
         fill(log, 25);
@@ -86,13 +83,13 @@ class ReadOnlyLogTest {
     }
 
     @Test
-    void whatIsWrittenBetweenTwoLooksAtTheTailIsNoDamage() {
+    void concurrentTailWriteIsNotCorruption() {
         LogStore log = LogStore.open(disk, Logs.DIRECTORY, Logs.IDENTITY, LogOptions.DEFAULT);
         fill(log, 10);
         List<String> before = owners(log);
         AtomicInteger reads = new AtomicInteger();
         disk.inject((operation, path) -> {
-            // The first read has seen the end of the log; the next ones look at what is behind.
+            // The first read has seen the end of the log; later reads check the bytes after it.
             if (operation == DiskOperation.READ && reads.incrementAndGet() == 2) {
                 write(log, 11, 400_000);
             }
@@ -113,7 +110,7 @@ class ReadOnlyLogTest {
     }
 
     @Test
-    void aTornTailIsNoDamageAndIsNotMended() {
+    void toleratesTornTailWithoutRepairingIt() {
         LogStore log = Logs.open(disk);
         fill(log, 10);
         log.append(Logs.entries(new SplittableRandom(2), 1, 11, 3), null);
@@ -128,7 +125,7 @@ class ReadOnlyLogTest {
     }
 
     @Test
-    void whatIsBeforeDamageIsShownAndThePlaceNamed() {
+    void showsEntriesBeforeCorruptionAndReportsItsLocation() {
         LogStore log = Logs.open(disk);
         fill(log, 60);
         log.close();
@@ -159,7 +156,7 @@ class ReadOnlyLogTest {
     }
 
     @Test
-    void aFolderWithoutALogIsNamed() {
+    void reportsDirectoryWithoutLog() {
         assertThatThrownBy(() -> ReadOnlyLog.open(disk, Logs.DIRECTORY, entry -> List.of()))
                 .isInstanceOf(ClusterException.class)
                 .hasMessage("there is no log in " + Logs.DIRECTORY);
@@ -184,7 +181,7 @@ class ReadOnlyLogTest {
     }
 
     /**
-     * The entries as the owner of the log has them; the view does not tell the two forms of a change of members apart.
+     * Returns the owner's entries, merging the two membership change types because the view does not distinguish them.
      */
     private static List<String> owners(LogStore log) {
         return Logs.texts(Logs.all(log)).stream()

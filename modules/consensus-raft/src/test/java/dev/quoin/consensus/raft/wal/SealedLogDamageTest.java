@@ -3,7 +3,7 @@ package dev.quoin.consensus.raft.wal;
 import dev.quoin.testkit.host.SimSealing;
 import java.util.SplittableRandom;
 
-/** The same damage to a log whose entries are encrypted. */
+/** Runs the inherited corruption tests on an encrypted log. */
 class SealedLogDamageTest extends LogDamageTest {
     SealedLogDamageTest() {
         disk.setSealing(new SimSealing(new SplittableRandom(8), true, "key"));

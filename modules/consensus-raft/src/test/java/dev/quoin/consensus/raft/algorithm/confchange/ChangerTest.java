@@ -10,8 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random changes: whatever is not refused keeps the invariants, ends where it should, and can be restored from what was
- * stored.
+ * Tests random changes: each accepted change keeps the invariants and yields the expected, restorable configuration.
  */
 class ChangerTest {
     private static List<SingleChange> someChanges(Random random) {
@@ -34,7 +33,7 @@ class ChangerTest {
     }
 
     @Test
-    void jointChangeEndsAsOneByOneWould() {
+    void jointChangeMatchesSequentialChanges() {
         int compared = 0;
         for (int seed = 0; seed < 3_000; seed++) {
             Random random = new Random(seed);
@@ -54,7 +53,7 @@ class ChangerTest {
                     all &= tryTo(plain, ConfChange.of(change));
                 }
                 if (!all) {
-                    // One by one went through a configuration without voters.
+                    // Applying the changes one by one passed through a configuration without voters.
                     break;
                 }
                 compared++;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Membership changes in etcd's bytes. */
+/** Tests etcd's encoding of membership changes. */
 class ConfChangeCodecTest {
     private static final SingleChange ADD = new SingleChange(ChangeType.ADD_NODE, 0x8e9e05c52164694dL);
 
@@ -53,7 +53,7 @@ class ConfChangeCodecTest {
     }
 
     @Test
-    void damagedDataIsRefusedOrReadAsSomethingElseButNeverFailsOtherwise() {
+    void corruptDataCausesNoUnexpectedException() {
         byte[] whole = ConfChangeCodec.singleProposal(5, ADD, new byte[20]).data();
         for (EntryType type : List.of(EntryType.CONF_CHANGE, EntryType.CONF_CHANGE_V2)) {
             for (int seed = 0; seed < 5_000; seed++) {
@@ -72,7 +72,7 @@ class ConfChangeCodecTest {
     }
 
     @Test
-    void cutOffDataIsNamed() {
+    void reportsTruncatedData() {
         byte[] data = Arrays.copyOf(
                 ConfChangeCodec.singleProposal(5, ADD, new byte[20]).data(), 20);
         assertThatThrownBy(() -> ConfChangeCodec.decode(new Entry(1, 1, EntryType.CONF_CHANGE, data)))

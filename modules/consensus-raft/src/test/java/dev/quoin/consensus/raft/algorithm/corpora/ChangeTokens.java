@@ -5,7 +5,7 @@ import dev.quoin.consensus.raft.algorithm.confchange.SingleChange;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Changes in short form, such as {@code v1 l2 r3 u4}. */
+/** Parses changes in short form, such as {@code v1 l2 r3 u4}. */
 final class ChangeTokens {
     private ChangeTokens() {}
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Finds the corpora and runs their files. */
 public final class Corpora {
-    /** System property and environment variable that name their folder. */
+    /** System property and environment variable that name their directory. */
     public static final String LOCATION = "QUOIN_RAFT_CORPORA";
 
     private Corpora() {}
@@ -24,7 +24,7 @@ public final class Corpora {
                 .map(Path::of);
     }
 
-    /** The files of one kind. */
+    /** Returns the files of one kind. */
     public static List<Path> files(Path folder, String kind) {
         try (Stream<Path> files = Files.list(folder.resolve(kind))) {
             return files.filter(path -> path.toString().endsWith(".txt"))
@@ -38,7 +38,7 @@ public final class Corpora {
     /**
      * Runs a file.
      *
-     * @throws AssertionError at the first output that is not as it must be
+     * @throws AssertionError at the first output that differs from the expected one
      */
     public static void run(Path file, ObjIntConsumer<RaftNode> setElectionTimeout) {
         switch (file.getParent().getFileName().toString()) {

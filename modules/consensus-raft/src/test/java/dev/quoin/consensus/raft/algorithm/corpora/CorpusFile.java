@@ -38,7 +38,7 @@ public final class CorpusFile {
     /**
      * Runs all cases of a file.
      *
-     * @throws AssertionError at the first that gives another output than it must
+     * @throws AssertionError at the first case whose output differs from the expected one
      */
     static void run(Path path, Function<Directive, String> handler) {
         List<Directive> directives = new CorpusFile(path).read();

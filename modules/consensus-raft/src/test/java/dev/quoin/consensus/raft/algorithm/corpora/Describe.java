@@ -14,7 +14,7 @@ import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Values in the form in which the corpora print them. */
+/** Formats values as the corpora print them. */
 final class Describe {
     private Describe() {}
 

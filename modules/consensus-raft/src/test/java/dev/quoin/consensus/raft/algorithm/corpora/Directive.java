@@ -2,7 +2,7 @@ package dev.quoin.consensus.raft.algorithm.corpora;
 
 import java.util.List;
 
-/** One case of a corpus file: a command with arguments, its input lines, and the output that it must give. */
+/** One case of a corpus file: a command with arguments, its input lines, and its expected output. */
 record Directive(int line, String command, List<Argument> arguments, String input, String expected) {
 
     /** An argument: a word, or a key with one value or a list of them. */
@@ -16,12 +16,12 @@ record Directive(int line, String command, List<Argument> arguments, String inpu
         }
     }
 
-    /** The first argument, a number. */
+    /** Returns the first argument as a number. */
     int firstNumber() {
         return Integer.parseInt(arguments.getFirst().key());
     }
 
-    /** All words that are numbers. */
+    /** Returns all arguments without a value, as numbers. */
     int[] numbers() {
         return arguments.stream()
                 .filter(Argument::isWord)
@@ -29,7 +29,7 @@ record Directive(int line, String command, List<Argument> arguments, String inpu
                 .toArray();
     }
 
-    /** The value of a key that must be there. */
+    /** Returns the value of a required key. */
     String required(String key) {
         return arguments.stream()
                 .filter(argument -> argument.key().equals(key))

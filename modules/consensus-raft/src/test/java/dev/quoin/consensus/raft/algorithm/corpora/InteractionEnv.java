@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
 
-/** A group of members, and what can be done with them: the nouns behind the commands of the interaction corpus. */
+/** A group of members and the operations that implement the commands of the interaction corpus. */
 final class InteractionEnv {
     final List<Member> members = new ArrayList<>();
     final Output out = new Output();
@@ -24,7 +24,7 @@ final class InteractionEnv {
         return members.get(id - 1);
     }
 
-    /** Does something for one member plainly, for several each under a heading. */
+    /** Runs an action for each member, under a heading if there are several. */
     void forEach(int[] ids, String heading, IntConsumer action) {
         for (int id : ids) {
             if (ids.length > 1) {
@@ -86,7 +86,7 @@ final class InteractionEnv {
         network.add(work.response());
     }
 
-    /** Goes on until there is nothing left to do for these members. */
+    /** Runs until these members have no work left. */
     void stabilize(int[] ids) {
         boolean busy = true;
         while (busy) {

@@ -18,8 +18,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of the group under test, with its storage, the work of its threads, and a state machine that strings
- * together what it is given.
+ * A member under test, with its storage, its threads' work queues, and a state machine that concatenates its entries.
  */
 final class Member {
     final RaftConfig config;

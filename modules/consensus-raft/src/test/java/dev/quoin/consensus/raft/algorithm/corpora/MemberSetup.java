@@ -12,7 +12,7 @@ import dev.quoin.consensus.raft.algorithm.read.ReadOnlyOption;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Adds members to a group, all begun from one snapshot. */
+/** Adds members to a group, all initialized from one snapshot. */
 final class MemberSetup {
     private MemberSetup() {}
 

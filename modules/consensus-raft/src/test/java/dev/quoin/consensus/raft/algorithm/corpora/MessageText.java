@@ -21,7 +21,7 @@ import dev.quoin.consensus.raft.algorithm.message.VoteResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A message as the corpora print it: one form for all kinds, with what a kind does not have left at zero. */
+/** Formats a message as the corpora print it. All types share one format, in which unused fields are 0. */
 final class MessageText {
     private final String head;
     private final MessageType type;

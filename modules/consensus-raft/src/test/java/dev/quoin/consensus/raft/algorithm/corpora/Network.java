@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Messages on their way, those from a member's own threads to itself included. */
+/** The messages in flight, including those from a member's own threads. */
 final class Network {
     private final List<Member> members;
     private final Output out;
@@ -27,7 +27,7 @@ final class Network {
         return onTheWay.stream().anyMatch(message -> message.to() == id);
     }
 
-    /** Delivers, or drops, everything on its way to a member, of one type or of all. Returns how much that was. */
+    /** Delivers or drops the messages in flight to a member, optionally of one type only. Returns their number. */
     int handle(long to, @Nullable String type, boolean drop) {
         List<Message> taken = take(to, type, drop);
         for (Message message : taken) {
@@ -59,7 +59,7 @@ final class Network {
         }
     }
 
-    /** What a member tells itself is never lost. */
+    /** Returns true for a member's local messages, which are never dropped. */
     private static boolean isLocal(Message message) {
         return message.from() == message.to() || message instanceof StorageResponse;
     }

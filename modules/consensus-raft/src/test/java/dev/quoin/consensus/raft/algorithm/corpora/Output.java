@@ -4,7 +4,7 @@ import dev.quoin.consensus.raft.algorithm.trace.Tracer;
 import java.util.List;
 import java.util.Locale;
 
-/** Collects what a case prints: log lines of the members, and what the commands print themselves. */
+/** Collects the output of a case: the members' log lines and the commands' own output. */
 final class Output implements Tracer {
     private static final List<String> LEVELS = List.of("DEBUG", "INFO", "WARN", "ERROR", "FATAL", "NONE");
 
@@ -47,7 +47,7 @@ final class Output implements Tracer {
         print(line + "\n");
     }
 
-    /** Prints what an action prints, two columns to the right. */
+    /** Runs an action and indents its output by two columns. */
     void indented(Runnable action) {
         StringBuilder outer = text;
         text = new StringBuilder();

@@ -5,7 +5,7 @@ import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
 import dev.quoin.consensus.raft.algorithm.quorum.MajorityConfig;
 import java.util.Arrays;
 
-/** Draws how far each voter is: a bar as long as there are voters that are less far. */
+/** Draws a bar per voter, whose length is the number of voters with a lower index. */
 final class QuorumChart {
     private QuorumChart() {}
 

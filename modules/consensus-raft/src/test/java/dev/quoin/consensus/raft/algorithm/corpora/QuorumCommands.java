@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The commands of the quorum corpus. Each result is checked against what else must give the same, and a difference is
- * printed.
+ * The commands of the quorum corpus. Each result is cross-checked against equivalent computations, and any difference
+ * is printed.
  */
 final class QuorumCommands {
     private final List<Long> ids = new ArrayList<>();
@@ -48,9 +48,7 @@ final class QuorumCommands {
         }
     }
 
-    /**
-     * Values belong to the voters in the order in which these are named first; an underscore stands for nothing known.
-     */
+    /** Assigns values to voters in order of first appearance. An underscore means unknown. */
     private void assign(List<String> given) {
         List<Long> order = new ArrayList<>(ids);
         order.addAll(idsJoint);
@@ -96,7 +94,7 @@ final class QuorumCommands {
         for (long id : config.voters().toArray()) {
             long own = acks.ackedIndex(id);
             if (result > own && own > 0) {
-                // An index below the result does not weigh, so neither does a lower one.
+                // Lowering an index that is already below the result must not change the result.
                 difference(text, result, config.committedIndex(overlay(acks, id, own - 1)), "overlaying " + id);
                 difference(text, result, config.committedIndex(overlay(acks, id, 0)), "overlaying " + id + "->0");
             }

@@ -1,4 +1,4 @@
-/** Runs the corpora of etcd's Raft: cases with their exact outputs, by the commands that they consist of. */
+/** Runs etcd's Raft test corpora, which consist of commands and their exact expected output. */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm.corpora;
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A log that lies partly in storage and partly in memory, and looks like one. */
+/** Tests that the stable and unstable parts behave as one log. */
 class RaftLogTest {
     private static final Trace TRACE = new Trace(Tracer.NONE);
 
@@ -30,7 +30,7 @@ class RaftLogTest {
         return entries;
     }
 
-    /** Entries 1 to 10 of term 1, of which 1 to 3 are cut off and up to 6 are in storage. */
+    /** Returns a log with entries 1 to 10 of term 1. Entries up to 3 are compacted, and those up to 6 are stable. */
     private static RaftLog log() {
         MemoryStorage storage = new MemoryStorage();
         storage.append(range(1, 1, 6));
@@ -52,7 +52,7 @@ class RaftLogTest {
     }
 
     @Test
-    void limitsAreKeptAcrossTheSeam() {
+    void sizeLimitSpansStableAndUnstableEntries() {
         long size = entry(1, 5).encodedSize();
         for (int fitting = 0; fitting <= 7; fitting++) {
             for (long extra : new long[] {0, size - 1}) {
@@ -63,7 +63,7 @@ class RaftLogTest {
     }
 
     @Test
-    void termsAreKnownFromTheCutOn() {
+    void termsAreKnownFromCompactionIndex() {
         RaftLog log = log();
         assertThat(log.term(2)).isEqualTo(Storage.UNKNOWN_TERM);
         assertThat(log.term(3)).isEqualTo(1);
@@ -73,7 +73,7 @@ class RaftLogTest {
     }
 
     @Test
-    void snapshotIsAllThatIsLeft() {
+    void snapshotReplacesAllEntries() {
         RaftLog log = log();
         log.restore(new Snapshot(20, 3, ConfState.EMPTY, Entry.NO_DATA));
         assertThat(log.firstIndex()).isEqualTo(21);
@@ -104,7 +104,7 @@ class RaftLogTest {
         assertThat(log.stableIndex()).isEqualTo(9);
     }
 
-    /** Random appends, truncations and reports against plain lists; slices taken on the way must never change. */
+    /** Compares random appends, truncations and reports with a list model. Slices taken earlier must never change. */
     @Test
     void unstableBehavesLikeAList() {
         for (int seed = 0; seed < 500; seed++) {

@@ -3,10 +3,7 @@ package dev.quoin.consensus.raft.algorithm.mutation;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A way of breaking one of the fifteen points that go wrong if nobody looks: fragments of source text, each with what
- * takes its place.
- */
+/** A mutation that breaks one of 15 error-prone rules of the algorithm by replacing fragments of source text. */
 final class Mutant {
     final int point;
     final String what;
@@ -19,7 +16,7 @@ final class Mutant {
         this.test = test;
     }
 
-    /** What takes the place of a fragment that occurs exactly once in a file. */
+    /** Replaces a fragment that occurs exactly once in a file. */
     record Edit(String file, String fragment, String replacement) {
         String apply(String source) {
             int at = source.indexOf(fragment);
@@ -30,7 +27,11 @@ final class Mutant {
         }
     }
 
-    /** @param test the test that has to notice, as {@code Class.method} */
+    /**
+     * Creates a mutant with one edit.
+     *
+     * @param test the test that must detect it, as {@code Class.method}
+     */
     static Mutant of(int point, String what, String test, String file, String fragment, String replacement) {
         return new Mutant(point, what, test).and(file, fragment, replacement);
     }

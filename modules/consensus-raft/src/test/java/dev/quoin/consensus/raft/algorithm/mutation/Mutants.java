@@ -3,7 +3,7 @@ package dev.quoin.consensus.raft.algorithm.mutation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The fifteen points, each broken in every way that is easily got wrong. */
+/** The mutants for the 15 rules, one for each likely mistake. */
 final class Mutants {
     private Mutants() {}
 

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Breaks each of the fifteen points in turn; each time the test that is there for it has to fail. */
+/** Runs each mutant and checks that its designated test fails. */
 class MutationRunTest {
     private static final AtomicInteger NOTICED = new AtomicInteger();
 
     private final Workshop workshop = new Workshop();
 
     @Test
-    void everyPointIsBroken() {
+    void everyRuleHasMutant() {
         assertThat(Mutants.all().stream()
                         .mapToInt(mutant -> mutant.point)
                         .distinct()
@@ -27,7 +27,7 @@ class MutationRunTest {
     }
 
     @Test
-    void nothingFailsUnbroken() {
+    void testsPassWithoutMutation() {
         Trial unbroken = new Trial(Map.of());
         assertThat(Mutants.all()).noneMatch(mutant -> unbroken.fails(mutant.test));
     }

@@ -19,7 +19,7 @@ final class Trial {
     }
 
     /**
-     * Whether a test fails.
+     * Returns true if a test fails.
      *
      * @param test as {@code Class.method}
      */

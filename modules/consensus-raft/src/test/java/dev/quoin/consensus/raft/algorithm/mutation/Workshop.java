@@ -30,7 +30,7 @@ final class Workshop {
         return compiler.compile(sources);
     }
 
-    /** Where a class was loaded from. */
+    /** Returns the location from which a class was loaded. */
     private static Path location(Class<?> type) {
         try {
             return Path.of(

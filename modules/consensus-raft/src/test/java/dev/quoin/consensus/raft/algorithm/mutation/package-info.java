@@ -1,4 +1,4 @@
-/** Breaks the algorithm on purpose, one point at a time, and sees whether the tests notice. */
+/** Mutation tests: each breaks one rule of the algorithm and checks that a test detects it. */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm.mutation;
 

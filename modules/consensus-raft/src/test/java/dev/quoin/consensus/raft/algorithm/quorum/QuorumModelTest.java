@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Quorums against the plainest model there is: try every index, count every voter. */
+/** Compares quorum calculations with a brute-force model that tries every index and counts every voter. */
 class QuorumModelTest {
     private static final int ROUNDS = 20_000;
 
     private static IdSet someVoters(Random random) {
         IdSet voters = IdSet.EMPTY;
         for (int i = random.nextInt(8); i > 0; i--) {
-            // Ids are unsigned: half of them would be negative otherwise.
+            // IDs are unsigned, so include values that are negative as signed longs.
             voters = voters.with(random.nextInt(10) - 5);
         }
         return voters;
@@ -69,7 +69,7 @@ class QuorumModelTest {
         }
     }
 
-    /** Won if no way of casting the missing votes can change it, lost likewise, else pending. */
+    /** Returns won or lost if the missing votes cannot change the result, and pending otherwise. */
     private static VoteResult naiveVote(IdSet incoming, IdSet outgoing, Map<Long, Ballot> cast) {
         boolean asIfGranted = majorityGrants(incoming, cast, true) && majorityGrants(outgoing, cast, true);
         boolean asIfRejected = majorityGrants(incoming, cast, false) && majorityGrants(outgoing, cast, false);

@@ -22,8 +22,8 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Members in the hands of a seeded random source: messages are lost, repeated and reordered, disks and state machines
- * lag, members crash and lose what they have not written, links break, memberships change. {@link Promises} watches.
+ * Drives members with seeded random faults: lost, duplicated and reordered messages, slow disks and state machines,
+ * crashes that lose unwritten state, broken links, and membership changes. {@link Promises} checks safety.
  */
 public final class Chaos {
     private static final int MEMBERS = 5;
@@ -38,7 +38,7 @@ public final class Chaos {
     private long readIds;
 
     /**
-     * From a seed.
+     * Creates a group from a seed.
      *
      * @param changes whether memberships change too
      */
@@ -61,9 +61,9 @@ public final class Chaos {
     }
 
     /**
-     * Does some random things.
+     * Runs random steps.
      *
-     * @throws AssertionError if a promise is broken
+     * @throws AssertionError if a safety property is violated
      */
     public void run(int steps) {
         for (int i = 0; i < steps; i++) {
@@ -89,7 +89,7 @@ public final class Chaos {
     }
 
     /**
-     * Ends all disturbance, and lets time pass until everybody has applied the same.
+     * Stops all faults and ticks until all members have applied the same entries.
      *
      * @throws AssertionError if that never happens
      */
@@ -110,7 +110,7 @@ public final class Chaos {
                 "no agreement: " + peers.values().stream().map(Chaos::describe).toList());
     }
 
-    /** How many entries have been applied by anybody. */
+    /** Returns the number of entries applied by any member. */
     public long applied() {
         return promises.applied();
     }
@@ -129,7 +129,7 @@ public final class Chaos {
         }
     }
 
-    /** Whether there is one leader, and everybody it counts as a member has applied what it has. */
+    /** Returns true if there is one leader and all members of its configuration have reached its applied index. */
     private boolean agreed() {
         List<Peer> leaders = peers.values().stream()
                 .filter(peer -> peer.node.role() == Role.LEADER)
@@ -219,8 +219,8 @@ public final class Chaos {
     }
 
     /**
-     * Everything is lost but what was written. The state machine comes back as it was saved, which may be ahead of the
-     * stored commit index.
+     * Crashes a member, which keeps only its written state. The state machine restarts from its last save, which may be
+     * ahead of the stored commit index.
      */
     private void crash(Peer peer) {
         long id = peer.node.id();

@@ -12,14 +12,14 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Members that reach each other, unless a test has cut some off or has messages lost. */
+/** A fully connected group, in which a test can isolate members or drop messages. */
 public final class Group {
     private final Map<Long, Peer> peers = new TreeMap<>();
     private final Set<Long> cutOff = new HashSet<>();
     private final ConfState beginning;
     private final Consumer<RaftConfigBuilder> settings;
 
-    /** Which messages are lost. */
+    /** Selects the messages to drop. */
     public Predicate<PeerMessage> lost = message -> false;
 
     /** Called for every message that arrives. */
@@ -30,7 +30,7 @@ public final class Group {
         this.settings = settings;
     }
 
-    /** Voters 1 to a number, without a leader yet. */
+    /** Creates a group of voters 1 to {@code voters}, without a leader. */
     public static Group of(int voters, Consumer<RaftConfigBuilder> settings) {
         long[] ids = new long[voters];
         for (int i = 0; i < voters; i++) {
@@ -39,7 +39,7 @@ public final class Group {
         return of(ConfState.ofVoters(ids), settings);
     }
 
-    /** Everybody of a configuration, without a leader yet. */
+    /** Creates all members of a configuration, without a leader. */
     public static Group of(ConfState members, Consumer<RaftConfigBuilder> settings) {
         Group group = new Group(members, settings);
         for (long id : members.allVoters().union(members.learners()).toArray()) {
@@ -48,24 +48,23 @@ public final class Group {
         return group;
     }
 
-    /** With the settings that Quoin runs with. */
+    /** Creates a group with asynchronous storage writes and step-down on removal, as in production. */
     public static Group of(int voters) {
         return of(voters, builder -> builder.asyncStorageWrites(true).stepDownOnRemoval(true));
     }
 
-    /** A member whose log begins as everybody's did, with a configuration of which it is not part. */
+    /** Adds a member that starts from the group's initial log and configuration, which does not include it. */
     public Peer join(long id) {
         Peer peer = Peer.create(id, beginning, settings);
         peers.put(id, peer);
         return peer;
     }
 
-    /** Puts a member in the place of the one with its id. */
+    /** Replaces the member that has the same ID. */
     public void replace(Peer peer) {
         peers.put(peer.node.id(), peer);
     }
 
-    /** A member. */
     public Peer peer(long id) {
         Peer found = peers.get(id);
         if (found == null) {
@@ -74,7 +73,7 @@ public final class Group {
         return found;
     }
 
-    /** Has a member elected. */
+    /** Elects a member. */
     public Group elect(long id) {
         peer(id).node.campaign();
         settle();
@@ -85,7 +84,7 @@ public final class Group {
         return this;
     }
 
-    /** Delivers and does all there is, until nothing is left to do. */
+    /** Delivers messages and processes work until the group is idle. */
     public void settle() {
         boolean busy = true;
         while (busy) {
@@ -119,7 +118,7 @@ public final class Group {
         settle();
     }
 
-    /** Lets ticks pass at members, one after the other, everything settling in between. */
+    /** Ticks the given members, and settles the group after each tick. */
     public void tick(int ticks, long... ids) {
         for (int i = 0; i < ticks; i++) {
             for (long id : ids) {
@@ -129,14 +128,14 @@ public final class Group {
         }
     }
 
-    /** Nothing goes to or from a member any more. */
+    /** Isolates the given members. */
     public void cut(long... ids) {
         for (long id : ids) {
             cutOff.add(id);
         }
     }
 
-    /** Everybody reaches everybody again. */
+    /** Restores full connectivity. */
     public void heal() {
         cutOff.clear();
         lost = message -> false;

@@ -27,24 +27,20 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One member with its storage, driven by hand. What it applies is remembered; which membership changes it vetoes can be
- * chosen.
- */
+/** One member with its storage, driven step by step. It records applied entries and can veto membership changes. */
 public final class Peer {
-    /** Ticks that make an election due at the latest. */
+    /** The election timeout in ticks. */
     public static final int ELECTION = 10;
 
-    /** The member. */
     public final RaftNode node;
 
-    /** Its log. */
+    /** The member's log. */
     public final MemoryStorage storage;
 
-    /** What its state machine was given, in order. */
+    /** The applied entries, in order. */
     public final List<Entry> applied = new ArrayList<>();
 
-    /** Reads that were let go. */
+    /** The confirmed reads. */
     public final List<ReadState> reads = new ArrayList<>();
 
     /** Work for its log thread; only with asynchronous storage writes. */
@@ -53,7 +49,7 @@ public final class Peer {
     /** Work for its apply thread; only with asynchronous storage writes. */
     public final Queue<StorageApply> applies = new ArrayDeque<>();
 
-    /** Which membership changes its state machine vetoes. */
+    /** Selects the membership changes that the state machine vetoes. */
     public Predicate<Entry> vetoes = entry -> false;
 
     private final boolean async;
@@ -65,7 +61,7 @@ public final class Peer {
         this.node = new RaftNode(config);
     }
 
-    /** Continues from a log. */
+    /** Starts a member from an existing log. */
     public static Peer restart(long id, MemoryStorage storage, Consumer<RaftConfigBuilder> settings) {
         RaftConfigBuilder builder = RaftConfig.builder(id, storage)
                 .electionTick(ELECTION)
@@ -75,12 +71,12 @@ public final class Peer {
         return new Peer(builder.build(), storage);
     }
 
-    /** A new member of a group whose configuration is known to all. */
+    /** Creates a member with the given initial configuration. */
     public static Peer create(long id, ConfState members, Consumer<RaftConfigBuilder> settings) {
         return restart(id, logOf(members), settings);
     }
 
-    /** A log that begins with a snapshot at index 1 of term 1, in which only the configuration matters. */
+    /** Creates a log that starts with a snapshot at index 1 and term 1, which carries only the configuration. */
     public static MemoryStorage logOf(ConfState members) {
         MemoryStorage storage = new MemoryStorage();
         storage.applySnapshot(new Snapshot(1, 1, members, Entry.NO_DATA));
@@ -88,12 +84,12 @@ public final class Peer {
         return storage;
     }
 
-    /** Member 1 of voters 1 to 3, of whom the others are played by the test. */
+    /** Creates member 1 of voters 1 to 3. The test simulates the other two. */
     public static Peer oneOfThree(Consumer<RaftConfigBuilder> settings) {
         return create(1, ConfState.ofVoters(1, 2, 3), settings);
     }
 
-    /** Has it elected by another member's votes, and everything it sends for that thrown away. */
+    /** Elects this member with another member's votes, and discards the messages that it sends meanwhile. */
     public Peer lead(long voter) {
         node.campaign();
         work();
@@ -111,7 +107,7 @@ public final class Peer {
         return this;
     }
 
-    /** Takes what is ready, does all the work of its threads, until nothing is left to do. */
+    /** Processes ready batches and the work of both threads until the member is idle. */
     public void work() {
         boolean busy = true;
         while (busy) {
@@ -121,7 +117,7 @@ public final class Peer {
         }
     }
 
-    /** Takes what is ready, and with storage written in line does it. Returns whether there was something. */
+    /** Takes all ready batches, and executes them if storage writes are synchronous. Returns true if there were any. */
     public boolean takeReady() {
         boolean any = false;
         while (node.hasReady()) {
@@ -169,19 +165,19 @@ public final class Peer {
         return any;
     }
 
-    /** Does the next piece of work of the log thread, and delivers its responses. */
+    /** Executes the log thread's next request and delivers its responses. */
     public void appendOne() {
         respond(writeOne());
     }
 
-    /** Does the next piece of work of the log thread, but does not respond yet. */
+    /** Executes the log thread's next request without responding. */
     public StorageAppend writeOne() {
         StorageAppend work = appends.remove();
         write(work.hardState(), work.snapshot(), work.entries());
         return work;
     }
 
-    /** Delivers the responses of a piece of work. */
+    /** Delivers the responses of a request. */
     public void respond(StorageAppend work) {
         for (Message response : work.responses()) {
             if (response.to() == node.id()) {
@@ -211,7 +207,7 @@ public final class Peer {
         }
     }
 
-    /** Applies entries, and vetoes membership changes that lead nowhere, as all members do alike. */
+    /** Applies entries and vetoes invalid membership changes, as every member does. */
     void applyOrVeto(List<Entry> entries) {
         for (Entry entry : entries) {
             try {
@@ -222,26 +218,26 @@ public final class Peer {
         }
     }
 
-    /** What it has sent since the last time. */
+    /** Removes and returns the messages sent since the last call. */
     public List<PeerMessage> takeSent() {
         List<PeerMessage> taken = sent;
         sent = new ArrayList<>();
         return taken;
     }
 
-    /** Does all there is to do, and gives what it has sent of one kind. */
+    /** Processes all work and returns the sent messages of one type. */
     public <M extends PeerMessage> List<M> sent(Class<M> kind) {
         work();
         return takeSent().stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    /** Has it take a message, and do all that comes of it. */
+    /** Delivers a message and processes the resulting work. */
     public void receive(Message message) {
         node.step(message);
         work();
     }
 
-    /** Lets ticks pass. */
+    /** Advances the clock and processes the resulting work. */
     public void tick(int ticks) {
         for (int i = 0; i < ticks; i++) {
             node.tick();
@@ -255,7 +251,7 @@ public final class Peer {
         work();
     }
 
-    /** The commands it has applied. */
+    /** Returns the commands it has applied. */
     public List<String> commands() {
         return applied.stream()
                 .filter(entry -> !entry.type().changesMembership() && entry.data().length > 0)

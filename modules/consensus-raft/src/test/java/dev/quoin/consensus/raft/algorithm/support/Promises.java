@@ -8,14 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a group must keep, whatever happens to it. */
+/** Checks the safety properties that a group must keep under any fault. */
 final class Promises {
     private final Map<Long, RaftNode> leaders = new HashMap<>();
     private final Map<Long, Entry> applied = new HashMap<>();
     private final Map<Long, Long> asked = new HashMap<>();
     private long highest = 1;
 
-    /** At most one leader for each term, and no second time after a restart. */
+    /** Checks that each term has at most one leader, which does not lead it again after a restart. */
     void role(RaftNode node) {
         if (node.role() == Role.LEADER) {
             RaftNode other = leaders.putIfAbsent(node.term(), node);
@@ -26,7 +26,7 @@ final class Promises {
         }
     }
 
-    /** Whoever applies something at an index applies the same. */
+    /** Checks that all members apply the same entry at each index. */
     void applied(List<Entry> entries) {
         for (Entry entry : entries) {
             Entry other = applied.putIfAbsent(entry.index(), entry);
@@ -37,12 +37,12 @@ final class Promises {
         }
     }
 
-    /** A read is asked for: it has to see all that anybody has applied up to now. */
+    /** Records a read request, which must see every entry that any member has applied so far. */
     void readAsked(long id) {
         asked.put(id, highest);
     }
 
-    /** A read may go on. */
+    /** Checks the index of a confirmed read. */
     void readServed(ReadState read) {
         long needed = asked.get(read.requestId());
         if (read.index() < needed) {

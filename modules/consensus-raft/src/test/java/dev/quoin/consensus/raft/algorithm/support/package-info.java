@@ -1,4 +1,4 @@
-/** Members and groups of members to test with, driven by hand: nothing happens that a test does not ask for. */
+/** Test members and groups, which act only when a test drives them. */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm.support;
 

@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What is on its way to a follower, against a plain queue. */
+/** Compares the in-flight window with a queue model. */
 class InflightsTest {
     private record Sent(long lastIndex, long bytes) {}
 
@@ -41,7 +41,7 @@ class InflightsTest {
     }
 
     @Test
-    void fullOneTakesNothing() {
+    void fullWindowRejectsAppend() {
         Inflights ring = new Inflights(1, Long.MAX_VALUE);
         ring.add(1, 1);
         assertThatThrownBy(() -> ring.add(2, 1)).isInstanceOf(IllegalStateException.class);
