@@ -59,7 +59,10 @@ class UpgradeIT {
                 members.requireEqualHashes(member.revision());
             }
             load.verify();
-            isRefusedBy(former, members.get(0));
+            // Later releases know the rules of table format 3.
+            if (former.toString().contains("2faccaae")) {
+                isRefusedBy(former, members.get(0));
+            }
         }
     }
 
