@@ -1,13 +1,13 @@
 package dev.quoin.tests.distribution;
 
-import java.time.Instant;
-import java.nio.file.attribute.FileTime;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,7 +46,8 @@ class CheckoutIT {
     void buildsAgainAfterASourceChangesExceptForCtl() throws Exception {
         script("quoin", Files.readString(Path.of("../../quoin")));
         Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
-        Path source = Files.createDirectories(root.resolve("modules/core/src/main")).resolve("Source.java");
+        Path source =
+                Files.createDirectories(root.resolve("modules/core/src/main")).resolve("Source.java");
         Files.writeString(source, "first");
         script("mvnw", """
                 #!/bin/sh
@@ -63,7 +64,8 @@ class CheckoutIT {
         assertThat(first.output().strip()).isEqualTo("bin/quoin first");
 
         Files.writeString(source, "second");
-        Instant built = Files.getLastModifiedTime(root.resolve("distribution/target/built")).toInstant();
+        Instant built = Files.getLastModifiedTime(root.resolve("distribution/target/built"))
+                .toInstant();
         Files.setLastModifiedTime(source, FileTime.from(built.plusSeconds(2)));
         assertThat(start("ctl", "get", "a").output().strip()).isEqualTo("bin/quoinctl first get a");
         assertThat(start().output().strip()).isEqualTo("bin/quoin second");
