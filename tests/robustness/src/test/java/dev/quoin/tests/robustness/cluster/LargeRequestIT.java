@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -234,7 +235,14 @@ class LargeRequestIT {
                     label, members.all().size(), (applied - began) / 1e9, (watched - applied) / 1e9, peakMib.get());
         }
         assertThat(members.all()).allMatch(member -> member.node().isAlive());
-        assertThat(members.term()).isEqualTo(term);
+        assertThat(members.term()).as(() -> "the term; " + electionLog(members)).isEqualTo(term);
+    }
+
+    private static String electionLog(Members members) {
+        return members.all().stream()
+                .flatMap(member -> member.node().log().soFar().stream().map(line -> member.name() + " " + line))
+                .filter(line -> line.matches(".*(election|leader|stalled|heartbeat).*"))
+                .collect(Collectors.joining("\n"));
     }
 
     private static void requireEqualHashes(Members members, long revision) {
