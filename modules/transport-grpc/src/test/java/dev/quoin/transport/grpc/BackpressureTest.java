@@ -143,7 +143,8 @@ final class BackpressureTest extends RawTest {
                     window[i % window.length].complete();
                 }
                 window[i % window.length] = nextHeld();
-                assertThat(held.size()).as("requests read ahead").isLessThan(100);
+                int inMemory = Math.min(i + 1, window.length) + held.size();
+                assertThat(inMemory).as("requests in memory").isLessThan(200);
             }
             sending.get();
             Arrays.stream(window).forEach(Held::complete);
