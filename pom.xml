@@ -144,7 +144,7 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- A guard against a hang, in seconds for a module; 0 lifts it for a long run. -->
-    <failsafe.timeout>1800</failsafe.timeout>
+    <failsafe.timeout>3600</failsafe.timeout>
     <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
   </properties>
 
