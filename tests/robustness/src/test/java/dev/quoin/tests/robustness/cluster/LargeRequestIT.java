@@ -98,7 +98,10 @@ class LargeRequestIT {
 
     @Test
     void largeResponseFailsOnlyForItsClient() {
-        try (Members members = start("rocksdb", 1);
+        // The request timeout grows with the election timeout. The last of the puts waits for all others.
+        try (Members members = founders("rocksdb", 1)
+                        .each(spec -> spec.flag("--election-timeout", "30000"))
+                        .start();
                 MemberClient client = members.leader().client(TIMEOUT)) {
             int keys = 80;
             fill(members, keys, 1_000_000, 0);
@@ -177,14 +180,16 @@ class LargeRequestIT {
     }
 
     private Members start(String backend, int size) {
-        return Members.founders(folder, size)
-                .each(spec -> {
-                    spec.withBothCompilers().flag("--backend", backend);
-                    if (!MEMORY.isEmpty()) {
-                        spec.flag("--memory", MEMORY);
-                    }
-                })
-                .start();
+        return founders(backend, size).start();
+    }
+
+    private Members founders(String backend, int size) {
+        return Members.founders(folder, size).each(spec -> {
+            spec.withBothCompilers().flag("--backend", backend);
+            if (!MEMORY.isEmpty()) {
+                spec.flag("--memory", MEMORY);
+            }
+        });
     }
 
     /** Sends a request that deletes all keys, while a client watches them with their previous values. */
@@ -274,7 +279,8 @@ class LargeRequestIT {
                                     .setLease(lease)));
                 }
                 inFlight.add(client.api().callAsync(EtcdMethods.KV_TXN, txn.build()));
-                if (inFlight.size() > 4) {
+                // With the smallest memory budget, one connection may have 3 MiB of requests in transit.
+                if (inFlight.size() >= Math.min(5, 2_000_000 / (keysPerTxn * valueBytes))) {
                     inFlight.remove().join();
                 }
             }
