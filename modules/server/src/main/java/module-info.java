@@ -28,9 +28,9 @@ module dev.quoin.distribution {
     requires org.slf4j;
     requires org.snakeyaml.engine;
 
-    exports dev.quoin.distribution.log to
+    exports dev.quoin.server.log to
             org.slf4j;
-    exports dev.quoin.distribution.node to
+    exports dev.quoin.server.node to
             dev.quoin.embedded;
 
     uses dev.quoin.api.auth.AuthProvider;
@@ -44,9 +44,9 @@ module dev.quoin.distribution {
     uses java.util.spi.ToolProvider;
 
     provides System.LoggerFinder with
-            dev.quoin.distribution.log.PlatformLogs;
+            dev.quoin.server.log.PlatformLogs;
     provides dev.quoin.api.auth.AuthProvider with
-            dev.quoin.distribution.auth.NoAuthProvider;
+            dev.quoin.server.auth.NoAuthProvider;
     provides dev.quoin.api.peer.PeerTransportProvider with
-            dev.quoin.distribution.peer.NoPeersProvider;
+            dev.quoin.server.peer.NoPeersProvider;
 }

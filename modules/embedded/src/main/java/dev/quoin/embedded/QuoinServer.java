@@ -2,9 +2,9 @@ package dev.quoin.embedded;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.ConsensusStatus;
-import dev.quoin.distribution.node.EmbeddedNode;
 import dev.quoin.embedded.MemberState.Life;
 import dev.quoin.embedded.fault.Faults;
+import dev.quoin.server.node.EmbeddedNode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.quoin.embedded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.distribution.plugin.PluginCatalog;
-import dev.quoin.distribution.utl.Utl;
+import dev.quoin.server.plugin.PluginCatalog;
+import dev.quoin.server.utl.Utl;
 import dev.quoin.testkit.log.MemoryLogProvider;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

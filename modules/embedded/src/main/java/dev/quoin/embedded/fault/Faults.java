@@ -4,7 +4,7 @@ import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.transport.ApiHandler;
-import dev.quoin.distribution.node.Embedding;
+import dev.quoin.server.node.Embedding;
 import java.time.Duration;
 
 /**

@@ -9,7 +9,7 @@ import dev.quoin.api.log.SharedLogContext;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.MemberIdentity;
-import dev.quoin.distribution.host.ThreadHost;
+import dev.quoin.server.host.ThreadHost;
 import dev.quoin.tests.harness.postgres.PostgresServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;

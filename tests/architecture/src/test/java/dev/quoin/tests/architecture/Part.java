@@ -41,7 +41,7 @@ enum Part {
     CLI("dev.quoin.cli", 30),
     CTL("dev.quoin.ctl", 180, CLI, PROTOCOL, SEAL),
     TRAINING("dev.quoin.training", 9, CTL, PROTOCOL),
-    SERVER("dev.quoin.distribution", 200, API, CLI, CORE, BACKEND_SUPPORT, NET, SEAL),
+    SERVER("dev.quoin.server", 200, API, CLI, CORE, BACKEND_SUPPORT, NET, SEAL),
     EMBEDDED("dev.quoin.embedded", 27, API, PROTOCOL, SERVER),
     JUNIT("dev.quoin.junit", 12, API, TESTKIT, EMBEDDED);
 

@@ -3,7 +3,7 @@ package dev.quoin.tests.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.cli.command.Command;
-import dev.quoin.distribution.config.Flag;
+import dev.quoin.server.config.Flag;
 import dev.quoin.tests.released.AllFlags;
 import dev.quoin.tests.released.CommandTrees;
 import java.nio.file.Path;

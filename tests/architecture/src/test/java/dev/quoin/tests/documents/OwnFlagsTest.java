@@ -2,7 +2,7 @@ package dev.quoin.tests.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.distribution.config.Flag;
+import dev.quoin.server.config.Flag;
 import dev.quoin.tests.released.AllFlags;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** docs/configuration.md lists the flags that etcd does not have, with their defaults. */
 class OwnFlagsTest {
     private static final String ETCDS =
-            "modules/server/src/test/resources/dev/quoin/distribution/config/etcd-flags.tsv";
+            "modules/server/src/test/resources/dev/quoin/server/config/etcd-flags.tsv";
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `--([a-z0-9-]+)` \\| (.*?) \\| ");
 

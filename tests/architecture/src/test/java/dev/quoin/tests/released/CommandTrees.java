@@ -1,8 +1,8 @@
 package dev.quoin.tests.released;
 
 import dev.quoin.cli.command.Command;
-import dev.quoin.distribution.assemble.Assembly;
-import dev.quoin.distribution.utl.Utl;
+import dev.quoin.server.assemble.Assembly;
+import dev.quoin.server.utl.Utl;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,10 +2,10 @@ package dev.quoin.tests.released;
 
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
-import dev.quoin.distribution.config.FlagTable;
-import dev.quoin.distribution.config.Help;
-import dev.quoin.distribution.config.HelpWanted;
-import dev.quoin.distribution.config.NodeKeys;
+import dev.quoin.server.config.FlagTable;
+import dev.quoin.server.config.Help;
+import dev.quoin.server.config.HelpWanted;
+import dev.quoin.server.config.NodeKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

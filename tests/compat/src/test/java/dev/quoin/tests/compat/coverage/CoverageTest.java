@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Every RPC, every field and every flag that has an effect is used by a test. */
 class CoverageTest {
     private static final String ETCDS_FLAGS =
-            "modules/server/src/test/resources/dev/quoin/distribution/config/etcd-flags.tsv";
+            "modules/server/src/test/resources/dev/quoin/server/config/etcd-flags.tsv";
 
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| `--([a-z0-9-]+)` \\|");
     private static final Pattern FIRST_WORD = Pattern.compile("(?m)^[a-z0-9-]+");

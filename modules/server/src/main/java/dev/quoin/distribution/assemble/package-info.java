@@ -1,5 +1,0 @@
-/** Makes a distribution with some of the parts of this one, with a Java runtime of its own. */
-@NullMarked
-package dev.quoin.distribution.assemble;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The audit log: one line for each client call that the policy selects, written asynchronously. */
-@NullMarked
-package dev.quoin.distribution.audit;
-
-import org.jspecify.annotations.NullMarked;

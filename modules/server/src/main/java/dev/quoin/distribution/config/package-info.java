@@ -1,5 +1,0 @@
-/** Reads and validates a node's configuration from arguments, environment variables and a file. */
-@NullMarked
-package dev.quoin.distribution.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The data directory: its identity, lock, stores and reserved space. */
-@NullMarked
-package dev.quoin.distribution.data;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Discovers the initial cluster if the configuration does not list its members. */
-@NullMarked
-package dev.quoin.distribution.discovery;
-
-import org.jspecify.annotations.NullMarked;

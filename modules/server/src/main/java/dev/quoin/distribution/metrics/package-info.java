@@ -1,5 +1,0 @@
-/** A node's metrics, based on the Prometheus client library. */
-@NullMarked
-package dev.quoin.distribution.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds providers in the boot layer, in plugin layers and in isolated class loaders. */
-@NullMarked
-package dev.quoin.distribution.plugin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Argument parsing and usage errors for {@code quoin assemble} and {@code quoin utl}. */
-@NullMarked
-package dev.quoin.distribution.tool;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package dev.quoin.server;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.storage.StorageException;
+import dev.quoin.server.assemble.Assembly;
+import dev.quoin.server.config.FlagTable;
+import dev.quoin.server.config.Help;
+import dev.quoin.server.config.HelpWanted;
+import dev.quoin.server.config.Settings;
+import dev.quoin.server.config.UsageException;
+import dev.quoin.server.node.ConfigCommand;
+import dev.quoin.server.node.LibraryPreload;
+import dev.quoin.server.node.NodeProcess;
+import dev.quoin.server.node.StartSettings;
+import dev.quoin.server.plugin.PluginCatalog;
+import dev.quoin.server.plugin.PluginFolders;
+import dev.quoin.server.plugin.PluginsCommand;
+import dev.quoin.server.utl.Utl;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The entry point that {@code bin/quoin} starts. */
+public final class Main {
+    private static final int USAGE = 2;
+    private static final int FAILED = 1;
+
+    private Main() {}
+
+    /** Runs a node or a subcommand. */
+    public static void main(String[] arguments) {
+        try {
+            run(List.of(arguments));
+        } catch (UsageException e) {
+            end(e.getMessage(), USAGE);
+        } catch (ConfigException | StorageException | ClusterException e) {
+            end(e.getMessage(), FAILED);
+        }
+    }
+
+    private static void run(List<String> arguments) {
+        Path home = Path.of(System.getProperty("quoin.home", "."));
+        if (arguments.isEmpty() || arguments.getFirst().startsWith("-")) {
+            LibraryPreload.begin();
+        }
+        PluginCatalog plugins = PluginCatalog.open(home, PluginCatalog.names(System.getProperty("quoin.boot", "")));
+        if (!arguments.isEmpty()
+                && command(arguments.getFirst(), arguments.subList(1, arguments.size()), plugins, home)) {
+            return;
+        }
+        Settings settings = StartSettings.read(arguments, System.getenv(), plugins);
+        if (settings.help() != HelpWanted.NONE) {
+            plugins.complete();
+            FlagTable table =
+                    StartSettings.read(arguments, System.getenv(), plugins).table();
+            out().print(Help.of(table, asEtcd() ? HelpWanted.ALL : settings.help()));
+            return;
+        }
+        NodeProcess.run(settings, plugins);
+    }
+
+    /** Returns true if invoked as {@code etcd}. Scripts expect {@code etcd --help} to list every flag. */
+    private static boolean asEtcd() {
+        return System.getProperty("quoin.called", "").equals("etcd");
+    }
+
+    /** Runs the named subcommand. Returns false if there is no such subcommand. */
+    private static boolean command(String name, List<String> arguments, PluginCatalog plugins, Path home) {
+        switch (name) {
+            case "plugins" -> PluginsCommand.run(PluginFolders.withoutFlag(arguments), plugins, home, out());
+            case "config" -> ConfigCommand.run(arguments, System.getenv(), plugins, out());
+            case "assemble" -> Assembly.run(PluginFolders.withoutFlag(arguments), home, plugins, out());
+            case "utl" -> Utl.run(PluginFolders.withoutFlag(arguments), plugins, out());
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static PrintStream out() {
+        return new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+    }
+
+    private static void end(@Nullable String message, int code) {
+        new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
+                .println("quoin: " + message);
+        System.exit(code);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.quoin.server.assemble;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.cli.command.Command;
+import dev.quoin.cli.command.Flag;
+import dev.quoin.server.plugin.FoundProvider;
+import dev.quoin.server.plugin.PluginCatalog;
+import dev.quoin.server.tool.ToolArguments;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Implements {@code quoin assemble}. */
+public final class Assembly {
+    private static final String PROGRAM = "quoin assemble";
+
+    private final ToolArguments given;
+    private final boolean uncompressed;
+
+    private Assembly(ToolArguments given) {
+        this.given = given;
+        this.uncompressed = given.on("uncompressed");
+    }
+
+    /** Returns the command definition. */
+    public static Command command(Path home, PluginCatalog plugins, PrintStream out) {
+        return new Command(
+                        "assemble",
+                        "--with PART,... [--plugin JAR_OR_FOLDER]... [--java FOLDER] [--without-cache] [--uncompressed]"
+                                + " --output FOLDER",
+                        "Makes a distribution with only some parts, and with a Java runtime of its own.")
+                .flags(
+                        Flag.strings(
+                                "with",
+                                "",
+                                "the parts, as backend-lmdb, consensus-raft, transport-grpc; quoinctl; or all"),
+                        Flag.repeated("plugin", "a plugin that this distribution does not hold, a jar or a folder"),
+                        Flag.string("java", "", "a Java 25 for another machine, which the distribution is then for"),
+                        Flag.string("output", "", "where it goes: a new folder"),
+                        Flag.bool("without-cache", "makes no AOT caches; bin/make-cache can do so later"),
+                        Flag.bool(
+                                "uncompressed",
+                                "leaves jars and runtime uncompressed: a larger folder, but a smaller archive of it"))
+                .does(arguments -> new Assembly(new ToolArguments(arguments).upTo(0)).run(home, plugins, out));
+    }
+
+    /** Parses the arguments after {@code assemble} and builds the distribution. */
+    public static void run(List<String> words, Path home, PluginCatalog plugins, PrintStream out) {
+        Command command = command(home, plugins, out);
+        ToolArguments.read(command, PROGRAM, words).run(out);
+    }
+
+    private void run(Path home, PluginCatalog plugins, PrintStream out) {
+        given.require("with");
+        Path output = given.required("output");
+        try {
+            make(home, output.toAbsolutePath().normalize(), plugins, out);
+        } catch (FileSystemException e) {
+            throw new ConfigException("cannot access " + e.getFile() + ": " + e.getReason());
+        } catch (IOException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void make(Path home, Path folder, PluginCatalog plugins, PrintStream out) throws IOException {
+        List<Part> foreign = new ArrayList<>();
+        for (String plugin : given.texts("plugin")) {
+            Path path = Path.of(plugin).toAbsolutePath().normalize();
+            foreign.add(new Part(path, PluginCatalog.inspect(path)));
+        }
+        PartSet set = PartSet.choose(given.texts("with"), parts(home.resolve("plugins"), plugins), foreign);
+        Jdk jdk = Jdk.running();
+        MachineFiles machine = new MachineFiles(folder, Path.of(given.text("java")), uncompressed);
+        machine.requireLibraries(home);
+        NewTree tree = new NewTree(home, folder, uncompressed);
+        tree.create();
+        tree.fill(set, plugins);
+        machine.make(jdk, set, foreign.stream().map(Part::path).toList());
+        tree.stamp();
+        if (!given.on("without-cache") && machine.isForeign() && !Jdk.runs(folder.resolve("runtime/bin/java"))) {
+            out.println(
+                    "no AOT caches, because this machine cannot run that Java: bin/make-cache makes them" + " there");
+        } else if (!given.on("without-cache")) {
+            Jdk.run(folder.resolve("bin/make-cache").toString());
+            tree.stamp();
+        }
+        Sizes.print(folder, out);
+    }
+
+    /** Returns the parts in the plugin directory, each with its providers. */
+    private static List<Part> parts(Path folder, PluginCatalog plugins) {
+        plugins.complete();
+        Map<Path, List<FoundProvider>> parts = new LinkedHashMap<>();
+        for (FoundProvider found : plugins.found()) {
+            if (found.where().startsWith(folder)) {
+                Path part = folder.resolve(folder.relativize(found.where()).getName(0));
+                parts.computeIfAbsent(part, p -> new ArrayList<>()).add(found);
+            }
+        }
+        return parts.entrySet().stream()
+                .map(part -> new Part(part.getKey(), part.getValue()))
+                .toList();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.quoin.server.assemble;
+
+import dev.quoin.api.config.ConfigException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The JDK that links the runtime. A distribution's own runtime cannot, because it lacks jlink; so the launcher runs
+ * this command on a JDK.
+ */
+record Jdk(Path home) {
+    /** Returns the JDK that runs this process. */
+    static Jdk running() {
+        Jdk jdk = new Jdk(Path.of(System.getProperty("java.home")));
+        if (!Files.isExecutable(jdk.home.resolve("bin/jlink"))) {
+            throw new ConfigException("quoin assemble needs a JDK with jlink, which " + jdk.home
+                    + " has not: point JAVA_HOME at one that has");
+        }
+        return jdk;
+    }
+
+    /** Returns true if this machine can run the program, natively or through an emulator. */
+    static boolean runs(Path program) {
+        try {
+            run(program.toString(), "-version");
+            return true;
+        } catch (IOException | ConfigException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Runs a JDK tool.
+     *
+     * @return the tool's output
+     * @throws ConfigException with the last line of output, if the tool fails
+     */
+    String run(String tool, List<String> arguments) throws IOException {
+        List<String> words =
+                new ArrayList<>(List.of(home.resolve("bin").resolve(tool).toString()));
+        words.addAll(arguments);
+        return run(words.toArray(String[]::new));
+    }
+
+    static String run(String... words) throws IOException {
+        ProcessBuilder command = new ProcessBuilder(words).redirectErrorStream(true);
+        Process process = command.start();
+        process.getOutputStream().close();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            if (process.waitFor() == 0) {
+                return said;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throw new ConfigException(
+                said.strip().lines().reduce((first, last) -> last).orElse(words[0] + " failed"));
+    }
+}

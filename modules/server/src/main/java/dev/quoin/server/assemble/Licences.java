@@ -1,0 +1,36 @@
+package dev.quoin.server.assemble;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** Copies a jar's licences and notices to the distribution's licence directory. */
+final class Licences {
+    private static final Pattern TEXT = Pattern.compile("(META-INF/)?(license/)?(LICENSE|NOTICE|about)[^/]*");
+
+    private Licences() {}
+
+    static void of(Path jar, Path licences) throws IOException {
+        String name = String.valueOf(jar.getFileName());
+        Path folder = licences.resolve(name.substring(0, name.length() - ".jar".length()));
+        try (ZipFile parts = new ZipFile(jar.toFile())) {
+            List<? extends ZipEntry> texts = parts.stream()
+                    .filter(entry -> TEXT.matcher(entry.getName()).matches())
+                    .toList();
+            for (ZipEntry text : texts) {
+                Files.createDirectories(folder);
+                Path target =
+                        folder.resolve(text.getName().substring(text.getName().lastIndexOf('/') + 1));
+                try (InputStream in = parts.getInputStream(text)) {
+                    Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package dev.quoin.server.assemble;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.server.plugin.PluginCatalog;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The files of a new distribution. All get the same timestamp, so that archives are reproducible and AOT caches still
+ * recognize the jars.
+ */
+final class NewTree {
+    private static final FileTime TIME = FileTime.from(Instant.parse("2025-01-01T00:00:00Z"));
+    private static final List<String> ALWAYS = List.of("LICENSE", "NOTICE", "bin", "conf", "deploy", "lib", "licences");
+
+    private static final List<Path> MADE_ANEW =
+            List.of(Path.of("lib/aot"), Path.of("lib/ctl"), Path.of("licences/parts.txt"));
+
+    private final Path from;
+    private final Path to;
+    private final boolean uncompressed;
+
+    /**
+     * Prepares a copy.
+     *
+     * @param uncompressed whether to store jars without compression
+     */
+    NewTree(Path from, Path to, boolean uncompressed) {
+        this.from = from;
+        this.to = to;
+        this.uncompressed = uncompressed;
+    }
+
+    /** Creates the output directory, which must be empty if it exists. */
+    void create() throws IOException {
+        Files.createDirectories(to);
+        try (Stream<Path> files = Files.list(to)) {
+            if (files.findAny().isPresent()) {
+                throw new ConfigException("--output " + to + " is not empty");
+            }
+        }
+    }
+
+    void fill(PartSet set, PluginCatalog plugins) throws IOException {
+        for (String name : ALWAYS) {
+            copy(from.resolve(name), to.resolve(name));
+        }
+        Files.createDirectories(to.resolve("plugins"));
+        for (Part part : set.parts()) {
+            copy(part.path(), to.resolve("plugins").resolve(part.folder()));
+        }
+        if (set.client()) {
+            copy(from.resolve("lib/ctl"), to.resolve("lib/ctl"));
+            new SharedJars(to.resolve("lib")).link(to.resolve("lib/ctl"));
+        } else {
+            Files.delete(to.resolve("bin/quoinctl"));
+        }
+        copy(from.resolve("compat"), to.resolve("compat"));
+        if (!set.client()) {
+            Files.deleteIfExists(to.resolve("compat/bin/etcdctl"));
+        }
+        Map<String, String> defaults = set.defaults(plugins.defaults());
+        write("lib/defaults", defaults);
+        show(defaults);
+        List<String> ours = set.parts().stream()
+                .map(Part::folder)
+                .filter(plugins::isShipped)
+                .toList();
+        // Keep the original order, because the name of the AOT cache depends on it.
+        Files.write(
+                to.resolve("lib/shipped-plugins"),
+                Files.readAllLines(from.resolve("lib/shipped-plugins")).stream()
+                        .filter(ours::contains)
+                        .toList());
+    }
+
+    private void write(String name, Map<String, String> values) throws IOException {
+        Files.write(
+                to.resolve(name),
+                values.entrySet().stream()
+                        .map(value -> value.getKey() + "=" + value.getValue())
+                        .toList());
+    }
+
+    /** Updates the commented-out defaults in the configuration file. */
+    private void show(Map<String, String> defaults) throws IOException {
+        Path file = to.resolve("conf/quoin.yaml");
+        String text = Files.readString(file);
+        for (Map.Entry<String, String> value : defaults.entrySet()) {
+            text = text.replaceFirst(
+                    "(?m)^#" + value.getKey() + ":.*$", "#" + value.getKey() + ": [" + value.getValue() + "]");
+        }
+        Files.writeString(file, text.replaceAll("(?m)^(#[a-z-]+: )\\[([a-z0-9-]+)]$", "$1$2"));
+    }
+
+    /** Copies a file or directory, except for files that are generated for each distribution. */
+    private void copy(Path source, Path target) throws IOException {
+        Files.walkFileTree(source, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
+                if (!folder.equals(source) && (MADE_ANEW.contains(from.relativize(folder)) || isOfJar(folder))) {
+                    return FileVisitResult.SKIP_SUBTREE;
+                }
+                Files.createDirectories(target.resolve(source.relativize(folder)));
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                if (MADE_ANEW.contains(from.relativize(file))) {
+                    return FileVisitResult.CONTINUE;
+                }
+                Path copy = file.equals(source) ? target : target.resolve(source.relativize(file));
+                if (file.toString().endsWith(".jar")) {
+                    SlimJar.copy(file, copy, uncompressed);
+                    Licences.of(file, to.resolve("licences"));
+                } else {
+                    Files.copy(file, copy);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
+    }
+
+    /** Returns true if the directory holds a jar's licences, which are extracted from the jar instead of copied. */
+    private boolean isOfJar(Path folder) {
+        return from.resolve("licences").equals(folder.getParent());
+    }
+
+    /** Sets the fixed timestamp on all files. */
+    void stamp() throws IOException {
+        try (Stream<Path> files = Files.walk(to)) {
+            for (Path file : files.filter(f -> !Files.isSymbolicLink(f)).toList()) {
+                Files.setLastModifiedTime(file, TIME);
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package dev.quoin.server.assemble;
+
+import dev.quoin.server.plugin.FoundProvider;
+import dev.quoin.server.plugin.Kind;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A plugin in {@code plugins/}: a directory or a jar.
+ *
+ * @param provides the providers that it contains
+ */
+record Part(Path path, List<FoundProvider> provides) {
+    /** Returns the names that select this part, for example {@code backend-lmdb}. */
+    List<String> names() {
+        return provides.stream()
+                .map(found -> found.kind().flag() + "-" + found.name())
+                .toList();
+    }
+
+    /** Returns the names of its providers of the given kind. */
+    Stream<String> provided(Kind kind) {
+        return provides.stream().filter(found -> found.kind() == kind).map(FoundProvider::name);
+    }
+
+    String folder() {
+        return path.getFileName().toString();
+    }
+}

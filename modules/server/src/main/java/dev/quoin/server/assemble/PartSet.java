@@ -1,0 +1,91 @@
+package dev.quoin.server.assemble;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.server.plugin.Kind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The parts of a new distribution.
+ *
+ * @param client whether quoinctl is among them
+ */
+record PartSet(List<Part> parts, boolean client) {
+    /** The command-line client is not a plugin, but is optional like one. */
+    static final String CLIENT = "quoinctl";
+
+    private static final String ALL = "all";
+    private static final List<Kind> NEEDED = List.of(Kind.BACKEND, Kind.CONSENSUS, Kind.TRANSPORT);
+
+    /**
+     * Selects parts by name.
+     *
+     * @param added parts that are always included
+     * @throws ConfigException if a name is unknown or a required kind of plugin is missing
+     */
+    static PartSet choose(Collection<String> names, List<Part> known, List<Part> added) {
+        Set<Part> chosen = new LinkedHashSet<>();
+        boolean client = false;
+        for (String name : names) {
+            client |= name.equals(CLIENT) || name.equals(ALL);
+            List<Part> named = known.stream()
+                    .filter(part -> name.equals(ALL) || part.names().contains(name))
+                    .toList();
+            if (named.isEmpty() && !name.equals(CLIENT)) {
+                throw new ConfigException(
+                        "unknown part \"" + name + "\" for --with: found " + CLIENT + ", " + names(known, ""));
+            }
+            chosen.addAll(named);
+        }
+        chosen.addAll(added);
+        PartSet set = new PartSet(List.copyOf(chosen), client);
+        set.requireServing(known);
+        return set;
+    }
+
+    private void requireServing(List<Part> known) {
+        List<String> missing = NEEDED.stream()
+                .filter(kind -> provided(kind).isEmpty())
+                .map(kind -> "a " + kind.flag() + " (" + names(known, kind.flag() + "-") + ")")
+                .toList();
+        if (!missing.isEmpty()) {
+            throw new ConfigException("these parts cannot serve: --with lacks " + String.join(", and ", missing));
+        }
+    }
+
+    private static String names(List<Part> parts, String prefix) {
+        return parts.stream()
+                .flatMap(part -> part.names().stream())
+                .filter(name -> name.startsWith(prefix))
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    private List<String> provided(Kind kind) {
+        return parts.stream().flatMap(part -> part.provided(kind)).toList();
+    }
+
+    /**
+     * Returns the default plugins of each kind: the source distribution's defaults if included, otherwise the first
+     * included plugin.
+     */
+    Map<String, String> defaults(Map<String, String> old) {
+        Map<String, String> defaults = new LinkedHashMap<>();
+        for (Kind kind : List.of(Kind.BACKEND, Kind.CONSENSUS, Kind.TRANSPORT, Kind.PEER_TRANSPORT)) {
+            List<String> there = provided(kind);
+            List<String> kept = new ArrayList<>(
+                    Arrays.asList(old.getOrDefault(kind.flag(), "").split(",")));
+            kept.retainAll(there);
+            String first = there.isEmpty() ? "none" : there.getFirst();
+            defaults.put(kind.flag(), kept.isEmpty() ? first : String.join(",", kept));
+        }
+        return defaults;
+    }
+}

@@ -1,0 +1,148 @@
+package dev.quoin.server.assemble;
+
+import dev.quoin.api.config.ConfigException;
+import java.io.IOException;
+import java.lang.module.FindException;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleDescriptor.Requires;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReference;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Links the part of the JDK that the jars of a distribution need. */
+final class RuntimeImage {
+    private static final List<String> FOR_DEVELOPERS = List.of("demo", "include", "man", "lib/src.zip", "lib/ct.sym");
+
+    private final Path home;
+    private final Jdk jdk;
+
+    RuntimeImage(Path home, Jdk jdk) {
+        this.home = home;
+        this.jdk = jdk;
+    }
+
+    /** Creates {@code runtime/} from this JDK. */
+    void link(List<Path> foreign, boolean uncompressed) throws IOException {
+        link(foreign, uncompressed, List.of("--strip-debug"));
+    }
+
+    /**
+     * Creates {@code runtime/} from another machine's Java. Links the required modules, or copies everything if there
+     * are no jmods.
+     */
+    void take(Path java, List<Path> foreign, boolean uncompressed) throws IOException {
+        Path modules = java.resolve("jmods");
+        if (Files.isDirectory(modules)) {
+            // The tool that strips native files supports only the local architecture.
+            link(foreign, uncompressed, List.of("--module-path", modules.toString(), "--strip-java-debug-attributes"));
+        } else {
+            copy(java, home.resolve("runtime"));
+        }
+    }
+
+    /** Follows symbolic links, because Debian's packages have links that point outside the directory. */
+    private static void copy(Path java, Path runtime) throws IOException {
+        try (Stream<Path> files = Files.walk(java, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : files.toList()) {
+                Path relative = java.relativize(file);
+                if (FOR_DEVELOPERS.stream().anyMatch(relative::startsWith)) {
+                    continue;
+                }
+                if (!Files.exists(file)) {
+                    throw new ConfigException(file + " is a link that leads nowhere: put the file there");
+                }
+                if (Files.isDirectory(file)) {
+                    Files.createDirectories(runtime.resolve(relative));
+                } else {
+                    Files.copy(file, runtime.resolve(relative));
+                }
+            }
+        }
+    }
+
+    private void link(List<Path> foreign, boolean uncompressed, List<String> how) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("--add-modules", String.join(",", modules(foreign))));
+        arguments.addAll(how);
+        arguments.addAll(List.of("--no-man-pages", "--no-header-files"));
+        arguments.addAll(List.of("--compress", uncompressed ? "zip-0" : "zip-6"));
+        arguments.addAll(List.of("--output", home.resolve("runtime").toString()));
+        jdk.run("jlink", arguments);
+    }
+
+    /**
+     * Returns the required JDK modules. They come from module descriptors, from {@code lib/runtime-modules} for bundled
+     * libraries without a descriptor, and from jdeps for third-party plugins without one.
+     */
+    private Set<String> modules(List<Path> foreign) throws IOException {
+        Set<String> modules = new TreeSet<>();
+        try (Stream<String> lines = Files.lines(home.resolve("lib/runtime-modules"))) {
+            lines.filter(line -> !line.startsWith("#")).forEach(modules::add);
+        }
+        for (ModuleReference module : found(List.of(home.resolve("lib"), home.resolve("lib/ctl")))) {
+            modules.addAll(required(module.descriptor()));
+        }
+        for (Path plugin : list(home.resolve("plugins"))) {
+            for (ModuleReference module : found(List.of(plugin))) {
+                modules.addAll(required(module.descriptor()));
+            }
+        }
+        for (Path plugin : foreign) {
+            modules.addAll(referred(plugin));
+        }
+        return modules;
+    }
+
+    private static Set<ModuleReference> found(List<Path> folders) {
+        return ModuleFinder.of(folders.stream().filter(Files::exists).toArray(Path[]::new))
+                .findAll();
+    }
+
+    private static List<String> required(ModuleDescriptor descriptor) {
+        return descriptor.requires().stream()
+                .filter(required -> !required.modifiers().contains(Requires.Modifier.STATIC))
+                .map(Requires::name)
+                .filter(name -> name.startsWith("java.") || name.startsWith("jdk."))
+                .toList();
+    }
+
+    private List<String> referred(Path plugin) throws IOException {
+        List<String> arguments =
+                new ArrayList<>(List.of("--ignore-missing-deps", "--print-module-deps", "--multi-release", "25"));
+        List<Path> jars = Files.isDirectory(plugin) ? list(plugin) : List.of(plugin);
+        List<String> unsaid = jars.stream()
+                .filter(jar -> jar.toString().endsWith(".jar") && !saysWhatItRequires(jar))
+                .map(Path::toString)
+                .toList();
+        if (unsaid.isEmpty()) {
+            return List.of();
+        }
+        arguments.addAll(unsaid);
+        return Arrays.stream(jdk.run("jdeps", arguments).strip().split(","))
+                .filter(name -> name.startsWith("java.") || name.startsWith("jdk."))
+                .toList();
+    }
+
+    /** Returns true if the jar has a descriptor. jdeps would then need all its dependencies and add no information. */
+    private static boolean saysWhatItRequires(Path jar) {
+        try {
+            return found(List.of(jar)).stream()
+                    .noneMatch(module -> module.descriptor().isAutomatic());
+        } catch (FindException e) {
+            return false;
+        }
+    }
+
+    private static List<Path> list(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.sorted().toList();
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.quoin.server.assemble;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Copies a jar. If its native library has been extracted to the sibling directory {@code native}, the copy omits the
+ * embedded libraries for all platforms.
+ */
+final class SlimJar {
+    private static final Pattern LIBRARY = Pattern.compile(".*\\.(so|dll|jnilib|dylib)");
+    private static final LocalDateTime TIME = LocalDateTime.of(2025, 1, 1, 0, 0);
+
+    private SlimJar() {}
+
+    /** Copies the jar, without compression if {@code stored} is true. */
+    static void copy(Path jar, Path target, boolean stored) throws IOException {
+        Path extracted = jar.resolveSibling("native");
+        try (ZipFile full = new ZipFile(jar.toFile())) {
+            List<ZipEntry> entries = full.stream().map(ZipEntry.class::cast).toList();
+            boolean slim = entries.stream().anyMatch(entry -> Files.exists(extracted.resolve(fileName(entry))));
+            boolean isStored = entries.stream().noneMatch(entry -> entry.getMethod() == ZipEntry.DEFLATED);
+            if (!slim && stored == isStored) {
+                Files.copy(jar, target);
+                return;
+            }
+            try (ZipOutputStream written = new ZipOutputStream(Files.newOutputStream(target))) {
+                for (ZipEntry entry : entries) {
+                    if (!slim || !LIBRARY.matcher(entry.getName()).matches()) {
+                        add(written, entry, full.getInputStream(entry), stored);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns the file name of a library, or a name that never exists in {@code native} for any other entry. */
+    private static String fileName(ZipEntry entry) {
+        String name = entry.getName();
+        return LIBRARY.matcher(name).matches() ? name.substring(name.lastIndexOf('/') + 1) : "no library";
+    }
+
+    private static void add(ZipOutputStream jar, ZipEntry old, InputStream content, boolean stored) throws IOException {
+        ZipEntry entry = new ZipEntry(old.getName());
+        entry.setTimeLocal(TIME);
+        if (stored) {
+            entry.setMethod(ZipEntry.STORED);
+            entry.setSize(old.getSize());
+            entry.setCrc(old.getCrc());
+        }
+        jar.putNextEntry(entry);
+        try (content) {
+            content.transferTo(jar);
+        }
+        jar.closeEntry();
+    }
+}

@@ -1,0 +1,84 @@
+package dev.quoin.server.audit;
+
+import dev.quoin.server.log.FormerFiles;
+import dev.quoin.server.log.RotationOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An audit log file that only its owner can read and that is rotated when full. */
+final class AuditFile implements AuditOutput {
+    private static final Logger LOG = LoggerFactory.getLogger(AuditFile.class);
+
+    private final Path path;
+    private final RotationOptions rotation;
+    private final FormerFiles former;
+    private FileChannel file;
+
+    AuditFile(Path path, RotationOptions rotation) throws IOException {
+        this.path = path;
+        this.rotation = rotation;
+        this.former = new FormerFiles(path, rotation);
+        this.file = open();
+    }
+
+    private FileChannel open() throws IOException {
+        return FileChannel.open(
+                path,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    /** If the write fails, for example on a full disk, truncates the file so that no partial line remains. */
+    @Override
+    public void write(ByteBuffer lines) throws IOException {
+        if (file.size() >= rotation.maxBytes()) {
+            rotate();
+        }
+        long end = file.size();
+        try {
+            for (long at = end; lines.hasRemaining(); ) {
+                at += file.write(lines, at);
+            }
+        } catch (IOException e) {
+            takeBack(end, e);
+            throw e;
+        }
+    }
+
+    private void takeBack(long end, IOException error) {
+        try {
+            file.truncate(end);
+        } catch (IOException e) {
+            error.addSuppressed(e);
+        }
+    }
+
+    private void rotate() {
+        try {
+            former.add();
+            FileChannel full = file;
+            file = open();
+            full.close();
+            former.tidyLater(error -> LOG.warn("former audit logs could not be tidied up", error));
+        } catch (IOException e) {
+            LOG.warn("the audit log goes on in a file that is full: {}", e.toString());
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            file.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.quoin.server.config;
+
+import java.time.Duration;
+import java.util.List;
+
+/** The source of the initial cluster if the configuration does not list the members. */
+public sealed interface ClusterSource {
+    /** SRV records of a domain; the suffix of the service's name may be empty. */
+    record Srv(String domain, String serviceName) implements ClusterSource {}
+
+    /**
+     * etcd's v3 discovery: each member registers in another cluster.
+     *
+     * @param token identifies the new cluster
+     * @param endpoints the endpoints of the discovery cluster
+     * @param timeouts the connection and request timeouts
+     * @param tls the TLS settings
+     * @param user the user name, or empty for anonymous access
+     * @param password the user's password
+     */
+    record Registry(String token, List<String> endpoints, Timeouts timeouts, Tls tls, String user, String password)
+            implements ClusterSource {
+        /** Omits the password. */
+        @Override
+        public String toString() {
+            return token + " at " + String.join(",", endpoints);
+        }
+    }
+
+    /** Timeouts for login, requests, connection idleness and ping responses. */
+    record Timeouts(Duration dial, Duration request, Duration keepAlive, Duration keepAliveAnswer) {}
+
+    /** TLS settings. A file name is empty if it is not configured. */
+    record Tls(String cert, String key, String authorities, boolean insecureTransport, boolean skipVerify) {}
+}

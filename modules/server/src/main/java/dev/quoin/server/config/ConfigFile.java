@@ -1,0 +1,168 @@
+package dev.quoin.server.config;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.config.ConfigType;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the YAML file of {@code --config-file}, whose keys are the flag names. As in etcd, an integer duration is in
+ * nanoseconds. A list may be a YAML list or a comma-separated string. Unlike in etcd, an unknown key is an error.
+ */
+final class ConfigFile {
+    private static final String SOCKETS = "socket-options";
+
+    private final Path file;
+    private final FlagTable table;
+    private final Map<String, String> texts = new LinkedHashMap<>();
+    private final Map<String, String> gone = new LinkedHashMap<>();
+    /** Feature gates that were set through legacy flags. */
+    private final List<String> gates = new ArrayList<>();
+
+    private ConfigFile(Path file, FlagTable table) {
+        this.file = file;
+        this.table = table;
+    }
+
+    static ConfigFile read(Path path, FlagTable table) {
+        ConfigFile file = new ConfigFile(path, table);
+        Object root = YamlFile.read(path);
+        if (root instanceof Map<?, ?> map) {
+            map.forEach((key, value) -> file.take(String.valueOf(key), value));
+        } else if (root != null) {
+            throw file.wrong("is not a list of key: value lines");
+        }
+        if (!file.gates.isEmpty()) {
+            file.texts.merge(FormerFlags.GATES_FLAG, String.join(",", file.gates), FormerFlags::both);
+        }
+        return file;
+    }
+
+    /** The values that were given, by flag name. */
+    Map<String, String> texts() {
+        return texts;
+    }
+
+    /** Returns the given keys that etcd has removed, each with an explanation. */
+    Map<String, String> gone() {
+        return gone;
+    }
+
+    private void take(String name, @Nullable Object value) {
+        SecuritySection security = SecuritySection.of(name);
+        boolean isSection = security != null || name.equals(DiscoverySection.NAME) || name.equals(SOCKETS);
+        if (!isSection) {
+            // etcd reads this one from the command line alone; its sample file has a value that the flag refuses.
+            if (!name.equals(DiscoveryKeys.FALLBACK)) {
+                set(name, name, value);
+            }
+        } else if (value instanceof Map<?, ?> section) {
+            if (security instanceof SecuritySection known) {
+                section.forEach((key, inner) -> security(known, name + "." + key, String.valueOf(key), inner));
+            } else if (name.equals(SOCKETS)) {
+                section.forEach((key, inner) -> set(name + "." + key, "socket-" + key, inner));
+            } else {
+                discovery("", section);
+            }
+        } else if (!isEmpty(value)) {
+            throw wrong("has a value where " + name + " needs a section");
+        }
+    }
+
+    /**
+     * Sets a flag's value.
+     *
+     * @param path the key's path in the file
+     * @param given the flag's current or legacy name
+     */
+    private void set(String path, String given, @Nullable Object value) {
+        String gate = FormerFlags.gate(given);
+        String name = FormerFlags.now(given);
+        Flag flag = table.find(name);
+        if (gate != null) {
+            if (!isEmpty(value)) {
+                gates.add(gate + "=" + YamlWords.truth(String.valueOf(value)));
+            }
+        } else if (flag != null && !name.equals("config-file")) {
+            put(flag, text(flag, value));
+        } else if (EtcdFlags.find(name) instanceof EtcdFlag known) {
+            if (!isEmpty(value)) {
+                String text = String.valueOf(value);
+                known.check(path + " in " + file, known.isBoolean() ? YamlWords.truth(text) : text);
+            }
+        } else if (GoneFlags.find(name) instanceof GoneFlag past) {
+            if (!isEmpty(value)) {
+                past.check(path + " in " + file, String.valueOf(value));
+                gone.put(path, past.instead());
+            }
+        } else {
+            throw wrong("has an unknown key: " + path);
+        }
+    }
+
+    /** etcd's TLS sections; its sample file spells them out with empty values. */
+    private void security(SecuritySection section, String path, String key, @Nullable Object value) {
+        String name = section.flag(key);
+        if (name == null) {
+            throw wrong("has an unknown key: " + path);
+        }
+        if (table.find(name) != null || EtcdFlags.find(name) != null || GoneFlags.find(name) != null) {
+            set(path, name, value);
+        } else if (!isEmpty(value) && !YamlWords.truth(String.valueOf(value)).equals("false")) {
+            throw wrong("sets " + path + ", which has no effect here");
+        }
+    }
+
+    private void discovery(String above, Map<?, ?> section) {
+        section.forEach((key, inner) -> {
+            String path = above + key;
+            String name = DiscoverySection.flag(path);
+            if (name != null) {
+                set(DiscoverySection.NAME + "." + path, name, inner);
+            } else if (inner instanceof Map<?, ?> below) {
+                discovery(path + ".", below);
+            } else if (!isEmpty(inner)) {
+                throw wrong("has an unknown key: " + DiscoverySection.NAME + "." + path);
+            }
+        });
+    }
+
+    /** As in etcd, an empty value keeps the default. */
+    private static boolean isEmpty(@Nullable Object value) {
+        return value == null || value.equals("") || value instanceof Collection<?> list && list.isEmpty();
+    }
+
+    private String text(Flag flag, @Nullable Object value) {
+        return switch (value) {
+            case null -> "";
+            case Map<?, ?> map -> throw wrong("has a section where " + flag.name() + " needs a value");
+            case Collection<?> list
+            when flag.key().type() == ConfigType.LIST ->
+                list.stream().filter(Objects::nonNull).map(String::valueOf).collect(Collectors.joining(","));
+            case Collection<?> list -> throw wrong("has a list where " + flag.name() + " needs one value");
+            default -> YamlWords.flag(flag.key().type(), value.toString());
+        };
+    }
+
+    private void put(Flag flag, String text) {
+        if (text.isEmpty()) {
+            return;
+        }
+        try {
+            texts.put(flag.name(), flag.read(text));
+        } catch (ConfigException e) {
+            throw new ConfigException(file + ": " + e.getMessage());
+        }
+    }
+
+    private ConfigException wrong(String what) {
+        return new ConfigException("configuration file " + file + " " + what);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quoin.server.config;
+
+import dev.quoin.api.Provider;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Formats a node's effective configuration, either as a table with the origin of each value or as a file for
+ * {@code --config-file}.
+ */
+public final class EffectiveConfig {
+    static final String HIDDEN = "(hidden)";
+
+    private EffectiveConfig() {}
+
+    /**
+     * Returns the name, value and origin of each key of the node and the selected providers.
+     *
+     * @param derived values of unset keys that are computed from other keys
+     */
+    public static String table(Settings settings, Collection<Provider> chosen, Map<String, String> derived) {
+        List<Flag> flags = flags(settings, chosen);
+        int names = flags.stream().mapToInt(flag -> flag.name().length()).max().orElse(0);
+        int values = flags.stream()
+                .mapToInt(flag -> shown(settings, flag, derived).length())
+                .max()
+                .orElse(0);
+        String row = "%-" + names + "s  %-" + Math.min(values, 40) + "s  %s%n";
+        return flags.stream()
+                .map(flag -> row.formatted(flag.name(), shown(settings, flag, derived), settings.origin(flag.name())))
+                .collect(Collectors.joining());
+    }
+
+    private static String shown(Settings settings, Flag flag, Map<String, String> derived) {
+        boolean given = settings.text(flag.name()) != null;
+        String text = given
+                ? settings.text(flag.name())
+                : derived.getOrDefault(flag.name(), flag.key().defaultText());
+        return flag.key().secret() && text != null ? HIDDEN : text == null ? "" : text;
+    }
+
+    private static @Nullable String value(Settings settings, Flag flag) {
+        String given = settings.text(flag.name());
+        return given == null ? flag.key().defaultText() : given;
+    }
+
+    /** A file in which every key is explained; those that were not given are commented out, and show their defaults. */
+    public static String yaml(Settings settings, Collection<Provider> chosen) {
+        StringBuilder text = new StringBuilder("""
+                # A configuration for --config-file. With it, the file is the only source: flags and variables are ignored.
+                # What is commented out shows the default.
+                """);
+        String owner = "";
+        for (Flag flag : flags(settings, chosen)) {
+            if (!flag.owner().equals(owner)) {
+                owner = flag.owner();
+                text.append("\n# --- ").append(owner).append(" ---\n");
+            }
+            text.append("\n# ").append(flag.key().description()).append('\n');
+            text.append(line(settings, flag));
+        }
+        return text.toString();
+    }
+
+    /** Formats one key. A secret is left blank for the operator to fill in. */
+    static String line(Settings settings, Flag flag) {
+        boolean given = settings.text(flag.name()) != null && !flag.key().secret();
+        String value = flag.key().secret() ? "" : String.valueOf(value(settings, flag));
+        return (given ? "" : "#") + flag.name() + ":"
+                + (value.isEmpty() || value.equals("null") ? "" : " " + quoted(value)) + "\n";
+    }
+
+    /** Quotes a value unless it is unambiguous as a plain YAML scalar. */
+    private static String quoted(String value) {
+        return value.matches("[A-Za-z0-9/.][A-Za-z0-9/.,:=_+-]*[A-Za-z0-9/]|[A-Za-z0-9]")
+                ? value
+                : "'" + value.replace("'", "''") + "'";
+    }
+
+    static List<Flag> flags(Settings settings, Collection<Provider> chosen) {
+        Set<String> owners = chosen.stream().map(Provider::name).collect(Collectors.toSet());
+        return settings.table().all().stream()
+                .filter(flag -> flag.owner().isEmpty() || owners.contains(flag.owner()))
+                .filter(flag -> !flag.name().equals("config-file") && WithoutEffect.reason(flag.name()) == null)
+                .toList();
+    }
+}

@@ -1,0 +1,44 @@
+package dev.quoin.server.config;
+
+import dev.quoin.api.config.ConfigException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An etcd flag that needs a plugin that is not loaded, or that etcd itself no longer accepts.
+ *
+ * @param name the flag name
+ * @param isBoolean whether the value is optional
+ * @param plugin the plugin that provides it, or null if etcd 3.7 also rejects it
+ * @param only the only accepted value, which matches Quoin's behavior, or null to reject all values
+ */
+public record EtcdFlag(
+        String name,
+        boolean isBoolean,
+        @Nullable String plugin,
+        @Nullable String only) {
+    /**
+     * Rejects every value except {@code only}.
+     *
+     * @param given the flag, variable or file key that the operator used
+     */
+    void check(String given, String text) {
+        if (saysOnly(text.strip())) {
+            return;
+        }
+        if (plugin != null) {
+            throw new ConfigException("flag " + shown(given) + " needs the plugin " + plugin + ", which is not there");
+        }
+        throw new ConfigException("flag " + shown(given)
+                + " belongs to the discovery of etcd 2, which etcd 3.7 no longer has: use --discovery-token and"
+                + " --discovery-endpoints");
+    }
+
+    /** Accepts all of Go's spellings of false. */
+    private boolean saysOnly(String text) {
+        return text.equals(only) || isBoolean && "false".equals(only) && text.matches("0|f|F|False|FALSE");
+    }
+
+    private String shown(String given) {
+        return given.equals("--" + name) ? given : "--" + name + " (given as " + given + ")";
+    }
+}

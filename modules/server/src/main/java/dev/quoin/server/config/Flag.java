@@ -1,0 +1,50 @@
+package dev.quoin.server.config;
+
+import dev.quoin.api.config.ConfigKey;
+import dev.quoin.api.config.ConfigType;
+import java.util.Locale;
+
+/**
+ * A configuration flag.
+ *
+ * @param name the name on the command line and in the file
+ * @param key defines how the value is parsed; its name lacks the provider's prefix
+ * @param owner the provider's name, or empty for a flag of the node
+ */
+public record Flag(String name, ConfigKey key, String owner) {
+    boolean isBoolean() {
+        return key.type() == ConfigType.FLAG;
+    }
+
+    /** The variable that sets it, without {@code QUOIN_} or {@code ETCD_}. */
+    String variable() {
+        return variable(name);
+    }
+
+    static String variable(String name) {
+        return name.replace('-', '_').toUpperCase(Locale.ROOT);
+    }
+
+    /**
+     * Validates and normalizes a value from any source. Removes trailing line endings, such as those left by Windows
+     * files and scripts. Also removes surrounding whitespace unless the value is free text.
+     *
+     * @throws dev.quoin.api.config.ConfigException naming the flag, the value and the expected form
+     */
+    String read(String given) {
+        String text = key.type() == ConfigType.TEXT ? withoutLineEnd(given) : given.strip();
+        if (key.type() == ConfigType.INTEGER) {
+            text = GoInteger.decimal(text);
+        }
+        key.type().parse(name, text, key.choices());
+        return text;
+    }
+
+    private static String withoutLineEnd(String text) {
+        int end = text.length();
+        while (end > 0 && (text.charAt(end - 1) == '\n' || text.charAt(end - 1) == '\r')) {
+            end--;
+        }
+        return text.substring(0, end);
+    }
+}

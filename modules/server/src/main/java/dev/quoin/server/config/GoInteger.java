@@ -1,0 +1,40 @@
+package dev.quoin.server.config;
+
+import java.util.Locale;
+
+/** Parses integers like Go's flags, including {@code 0x10}, {@code 020} and {@code 1_000}. */
+final class GoInteger {
+    private GoInteger() {}
+
+    /** Returns the number in decimal, or the text unchanged if it is not a number. */
+    static String decimal(String text) {
+        boolean signed = text.startsWith("-") || text.startsWith("+");
+        String digits = signed ? text.substring(1) : text;
+        if (isDecimal(digits)) {
+            return text;
+        }
+        String lower = digits.toLowerCase(Locale.ROOT);
+        int base = lower.startsWith("0x") ? 16 : lower.startsWith("0b") ? 2 : lower.startsWith("0") ? 8 : 10;
+        int prefix = base == 10 ? 0 : base == 8 && !lower.startsWith("0o") ? 1 : 2;
+        String number = lower.substring(prefix).replace("_", "");
+        if (number.isEmpty() || Character.digit(number.charAt(0), base) < 0) {
+            return text;
+        }
+        try {
+            long value = Long.parseLong(number, base);
+            return Long.toString(text.startsWith("-") ? -value : value);
+        } catch (NumberFormatException e) {
+            return text;
+        }
+    }
+
+    /** Avoids a regular expression, because startup parses dozens of numbers. */
+    private static boolean isDecimal(String digits) {
+        for (int i = 0; i < digits.length(); i++) {
+            if (digits.charAt(i) < '0' || digits.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return digits.length() == 1 || !digits.startsWith("0");
+    }
+}

@@ -1,0 +1,103 @@
+package dev.quoin.server.config;
+
+import dev.quoin.api.config.ConfigKey;
+import dev.quoin.net.client.NetOptions;
+import java.util.Locale;
+
+/** The text of {@code --help}, made from the keys. */
+public final class Help {
+    private static final String HEAD = """
+            Usage:
+              quoin [flags]              run a node
+              quoin plugins [NAME]       list the plugins with their flags, or tell about one of them; --json
+              quoin config [flags]       print the configuration of a node with these flags; --changed, --check, --yaml
+              quoin assemble ...         make a distribution with only some parts; --help says more
+              quoin utl migrate ...      move a stopped member's data to another backend
+              quoin utl log dump ...     print a member's log
+              quoin utl --help           list all tools for a member's data
+              quoin --version            print the versions
+              quoin --help               print the flags that most nodes need
+              quoin --help all           print every flag
+
+            A flag is written --x=y, --x y or -x=y. The variables QUOIN_SOME_FLAG and ETCD_SOME_FLAG set --some-flag too, and so
+            does the key some-flag in the YAML file of --config-file. With that file, flags and variables are ignored.
+            """;
+
+    /** The help for {@code quoin plugins}. */
+    public static final String PLUGINS = """
+            Usage:
+              quoin plugins              list all plugins with their capabilities and flags
+              quoin plugins NAME         tell about one plugin: what it is, how to choose it, its flags
+              quoin plugins [NAME] --json    the same for programs
+            """;
+
+    /** The help for {@code quoin config}. */
+    public static final String CONFIG = """
+            Usage:
+              quoin config [flags]             print each key of a node with these flags, its value, and where that comes from
+              quoin config --changed [flags]   print only the keys whose values differ from their defaults
+              quoin config --yaml [flags]      print the configuration as a file for --config-file; with --changed only what differs
+              quoin config --check [flags]     check certificates, keys, policies and the data directory as a start does, and
+                                               print what a start would refuse
+
+            The flags are those of a node: quoin --help all lists them. Variables and --config-file apply as they do to a node.
+            """;
+
+    private Help() {}
+
+    /** Returns the requested help. Flags of missing plugins are omitted. */
+    public static String of(FlagTable table, HelpWanted wanted) {
+        StringBuilder text = new StringBuilder(HEAD);
+        if (wanted == HelpWanted.ALL) {
+            all(text, table);
+        } else {
+            main(text, table);
+        }
+        return text.toString();
+    }
+
+    private static void main(StringBuilder text, FlagTable table) {
+        for (MainFlags flags : MainFlags.ALL) {
+            text.append('\n').append(flags.subject()).append(":\n");
+            for (String name : flags.names()) {
+                if (table.find(name) instanceof Flag flag) {
+                    text.append(entry(flag.name(), flag.key()));
+                }
+            }
+        }
+    }
+
+    private static void all(StringBuilder text, FlagTable table) {
+        text.append("\nFlags:\n");
+        String owner = "";
+        for (Flag flag : table.all()) {
+            if (!flag.owner().equals(owner)) {
+                owner = flag.owner();
+                text.append("\nFlags of ").append(title(owner)).append(":\n");
+            }
+            text.append(entry(flag.name(), flag.key()));
+        }
+    }
+
+    /** Returns a section title. The shared listener has flags too, but is not a plugin. */
+    private static String title(String owner) {
+        return owner.equals(NetOptions.KEYS.name()) ? NetOptions.KEYS.description() : "plugin " + owner;
+    }
+
+    /** Formats the help for one flag, with its name on a separate line. */
+    public static String entry(String name, ConfigKey key) {
+        return "  --" + name + value(key) + "\n      " + key.description() + "\n";
+    }
+
+    /** Formats the type, range and default that follow a flag's name. */
+    public static String value(ConfigKey key) {
+        String kind = switch (key.type()) {
+            case CHOICE -> String.join("|", key.choices());
+            default -> key.type().name().toLowerCase(Locale.ROOT);
+        };
+        String range = key.range().text();
+        String shown = key.secret() ? "secret" : key.defaultText();
+        return " <" + kind + (range.isEmpty() ? "" : ", " + range) + ">"
+                + (shown == null || shown.isEmpty() ? "" : "  (" + shown + ")");
+    }
+}

@@ -1,0 +1,106 @@
+package dev.quoin.server.config;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.config.ConfigSpec;
+import dev.quoin.api.config.ConfigType;
+import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.config.MemoryPart;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The node's memory budget and its parts. The launcher computes them, because the heap size must be passed with
+ * {@code -Xmx}: {@code lib/launcher/memory} holds the table, {@code docs/tuning.md} explains it.
+ */
+public final class MemoryBudget {
+    /** The system property that the launcher sets: {@code all=BYTES,heap=BYTES,...}. */
+    public static final String PROPERTY = "quoin.memory";
+
+    private static final String ALL = "all";
+    private static final String MACHINE = "jvm";
+
+    private final Map<MemoryPart, Long> parts = new EnumMap<>(MemoryPart.class);
+    private long all;
+    private long machine;
+
+    private MemoryBudget() {}
+
+    /** Returns this process's budget. Without the launcher it is empty, and every part keeps its default. */
+    public static MemoryBudget ofLauncher() {
+        return parse(System.getProperty(PROPERTY, ""));
+    }
+
+    /** Reads the launcher's text. */
+    static MemoryBudget parse(String text) {
+        MemoryBudget budget = new MemoryBudget();
+        for (String part : text.isEmpty() ? new String[0] : text.split(",")) {
+            String name = part.substring(0, part.indexOf('='));
+            long bytes = Long.parseLong(part.substring(name.length() + 1));
+            switch (name) {
+                case ALL -> budget.all = bytes;
+                case MACHINE -> budget.machine = bytes;
+                default -> budget.parts.put(MemoryPart.valueOf(name.toUpperCase(Locale.ROOT)), bytes);
+            }
+        }
+        return budget;
+    }
+
+    /** The keys with the defaults that this budget gives them. */
+    ConfigSpec fit(ConfigSpec spec) {
+        return parts.isEmpty() ? spec : spec.sized(part -> parts.getOrDefault(part, 0L));
+    }
+
+    /** Returns the heap limit for one kind of request: a fraction of the heap, capped at the usual limit. */
+    public long ofHeap(int divisor, long usual) {
+        Long heap = parts.get(MemoryPart.HEAP);
+        return heap == null ? usual : Math.min(usual, heap / divisor);
+    }
+
+    /**
+     * Rejects a budget that the launcher did not see, because the heap was not sized for it.
+     *
+     * @throws ConfigException naming the value
+     */
+    public void check(ConfigValues node) {
+        if (node.isGiven(NodeKeys.MEMORY) && node.number(NodeKeys.MEMORY) != all) {
+            throw new ConfigException("--memory is " + ConfigType.bytes(node.number(NodeKeys.MEMORY))
+                    + ", but java was started for " + (all == 0 ? "no budget" : ConfigType.bytes(all))
+                    + ": give it to bin/quoin as a flag, as QUOIN_MEMORY, or in a line \"memory: SIZE\" of the"
+                    + " configuration file");
+        }
+    }
+
+    /** Returns the total in human-readable form, or an empty string if there is no budget. */
+    public String text() {
+        return all == 0 ? "" : ConfigType.bytes(all);
+    }
+
+    /** Returns a table with one line for each part. */
+    public String table() {
+        if (parts.isEmpty()) {
+            return "";
+        }
+        StringBuilder text = new StringBuilder("%nmemory: %s%n".formatted(text()));
+        parts.forEach((part, bytes) -> row(text, name(part), bytes, explain(part)));
+        row(text, "jvm", machine, "java itself: classes, compiled code, threads");
+        return text.toString();
+    }
+
+    private static void row(StringBuilder text, String name, long bytes, String meaning) {
+        text.append("  %-9s %8s  %s%n".formatted(name, ConfigType.bytes(bytes), meaning));
+    }
+
+    private static String name(MemoryPart part) {
+        return part.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String explain(MemoryPart part) {
+        return switch (part) {
+            case HEAP -> "java's heap: requests, watches, leases, the newest log";
+            case STORE -> "the backend's cache, with its memtables";
+            case MESSAGES -> "requests and small answers on their way";
+            case ANSWERS -> "large answers on their way";
+        };
+    }
+}

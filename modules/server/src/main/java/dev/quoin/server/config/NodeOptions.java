@@ -1,0 +1,232 @@
+package dev.quoin.server.config;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.config.ConfigValues;
+import dev.quoin.core.corruption.CorruptionOptions;
+import dev.quoin.core.node.AuthOptions;
+import dev.quoin.core.upkeep.CompactionOptions;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node's typed and validated configuration.
+ *
+ * @param corruption the corruption checks between members
+ * @param compaction automatic compaction
+ * @param auth user authentication
+ * @param limits request and storage limits
+ * @param urls the listen and advertise URLs
+ * @param plugins the names of the selected providers
+ */
+public record NodeOptions(
+        Identity identity,
+        Joining joining,
+        Reconfiguration reconfiguration,
+        Timing timing,
+        Durability durability,
+        CorruptionOptions corruption,
+        CompactionOptions compaction,
+        AuthOptions auth,
+        NodeLimits limits,
+        ListenUrls urls,
+        Chosen plugins) {
+    private static final int MAX_HASHING = 8;
+
+    /**
+     * The member's name and directories.
+     *
+     * @param dataDir the data directory
+     * @param walDir the WAL directory, or null if the log is in the data directory
+     */
+    public record Identity(
+            String name, Path dataDir, @Nullable Path walDir) {}
+
+    /**
+     * Bootstrap options.
+     *
+     * @param cluster the members of the new cluster, or of the cluster to join
+     * @param source the discovery source, or null if {@code cluster} lists the members
+     * @param existing whether the member joins an existing cluster
+     * @param forceNew whether a member with data restarts as a single-member cluster
+     */
+    public record Joining(InitialCluster cluster, @Nullable ClusterSource source, boolean existing, boolean forceNew) {}
+
+    /**
+     * Restrictions on membership changes.
+     *
+     * @param maxLearners the maximum number of learners
+     * @param strict whether changes that endanger the quorum are rejected
+     */
+    public record Reconfiguration(int maxLearners, boolean strict) {}
+
+    /**
+     * Leader election timing.
+     *
+     * @param heartbeat time between heartbeats
+     * @param election time without a leader before an election
+     */
+    public record Timing(Duration heartbeat, Duration election) {
+        private static final long MAX_ELECTION_MILLIS = 50_000;
+
+        static Timing read(ConfigValues values) {
+            long heartbeat = values.number("heartbeat-interval");
+            long election = values.number("election-timeout");
+            if (5 * heartbeat > election) {
+                throw new ConfigException("--election-timeout[" + election
+                        + "ms] should be at least as 5 times as --heartbeat-interval[" + heartbeat + "ms]");
+            }
+            if (election > MAX_ELECTION_MILLIS) {
+                throw new ConfigException("--election-timeout[" + election
+                        + "ms] is too long, and should be set less than " + MAX_ELECTION_MILLIS + "ms");
+            }
+            return new Timing(Duration.ofMillis(heartbeat), Duration.ofMillis(election));
+        }
+    }
+
+    /**
+     * Durability options.
+     *
+     * @param snapshotCount the number of applied entries after which the log may be truncated
+     * @param syncBytes the bytes of applied requests after which the store is synced
+     * @param unsafeNoFsync whether to skip fsync for the log
+     */
+    public record Durability(long snapshotCount, long syncBytes, boolean unsafeNoFsync) {}
+
+    /**
+     * The names of the selected providers.
+     *
+     * @param log null if the consensus engine stores the log
+     * @param auth empty if the given flags select the providers
+     */
+    public record Chosen(
+            String backend,
+            String consensus,
+            @Nullable String log,
+            List<String> transports,
+            String peerTransport,
+            List<String> auth) {}
+
+    /**
+     * Reads the node's values.
+     *
+     * @throws ConfigException if values conflict
+     */
+    public static NodeOptions of(ConfigValues values) {
+        String name = values.text("name");
+        ListenUrls urls = ListenUrls.read(values);
+        ClusterSource source = DiscoveryKeys.read(values);
+        InitialCluster cluster = source instanceof ClusterSource.Registry registry
+                ? new InitialCluster(Map.of(name, urls.advertisePeer()), registry.token())
+                : cluster(values, name, urls.advertisePeer());
+        Timing timing = Timing.read(values);
+        return new NodeOptions(
+                new Identity(
+                        name,
+                        path(values, "data-dir").orElse(Path.of(name + ".quoin")),
+                        path(values, "wal-dir").orElse(null)),
+                new Joining(
+                        cluster,
+                        source,
+                        values.text("initial-cluster-state").equals("existing"),
+                        values.flag("force-new-cluster")),
+                new Reconfiguration((int) values.number("max-learners"), values.flag("strict-reconfig-check")),
+                timing,
+                new Durability(
+                        values.number("snapshot-count"),
+                        values.number("store-sync-bytes"),
+                        values.flag("unsafe-no-fsync")),
+                corruption(values),
+                CompactionKeys.read(values),
+                auth(values),
+                NodeLimits.read(values),
+                urls,
+                chosen(values));
+    }
+
+    private static Optional<Path> path(ConfigValues values, String key) {
+        return values.optionalText(key).filter(text -> !text.isEmpty()).map(Path::of);
+    }
+
+    /** Limits concurrent password hashing to half of the processors. */
+    private static AuthOptions auth(ConfigValues values) {
+        return AuthOptions.of(
+                values.text("auth-token"),
+                Duration.ofSeconds(values.number("auth-token-ttl")),
+                values.number("bcrypt-cost"),
+                Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MAX_HASHING));
+    }
+
+    /** Returns a copy with the discovered members. */
+    public NodeOptions withCluster(InitialCluster found) {
+        return new NodeOptions(
+                identity,
+                new Joining(found, joining.source, joining.existing, joining.forceNew),
+                reconfiguration,
+                timing,
+                durability,
+                corruption,
+                compaction,
+                auth,
+                limits,
+                urls,
+                plugins);
+    }
+
+    private static CorruptionOptions corruption(ConfigValues values) {
+        Duration atCompactions = values.duration("compact-hash-check-time");
+        if (atCompactions.isZero() || atCompactions.isNegative()) {
+            throw new ConfigException(
+                    "--compact-hash-check-time must be >0 (set to " + atCompactions.toSeconds() + "s)");
+        }
+        Duration atPresent = values.duration("corrupt-check-time");
+        FeatureGates gates = FeatureGates.parse(values.text("feature-gates"));
+        return new CorruptionOptions(
+                gates.isOn(FeatureGates.COMPACT_HASH_CHECK) ? atCompactions : Duration.ZERO,
+                atPresent.isNegative() ? Duration.ZERO : atPresent,
+                gates.isOn(FeatureGates.INITIAL_CORRUPT_CHECK));
+    }
+
+    /**
+     * As in etcd, a name alone is enough: the default is a single-member cluster with that name and the advertised
+     * URLs.
+     */
+    private static InitialCluster cluster(ConfigValues values, String name, List<URI> advertised) {
+        String token = values.text("initial-cluster-token");
+        return values.isGiven("initial-cluster") || name.equals("default")
+                ? InitialCluster.parse(values.text("initial-cluster"), token)
+                : new InitialCluster(Map.of(name, advertised), token);
+    }
+
+    /**
+     * Validates the options that apply only to a member without data.
+     *
+     * @throws ConfigException naming the conflict
+     */
+    public void checkBootstrap() {
+        // Discovery has already matched this member's advertised URLs by address.
+        if (joining.existing || joining.source != null) {
+            joining.cluster.checkJoin(identity.name);
+        } else {
+            joining.cluster.checkNew(identity.name, urls.advertisePeer());
+        }
+    }
+
+    private static Chosen chosen(ConfigValues values) {
+        List<String> transports = values.list("transport");
+        if (transports.isEmpty()) {
+            throw new ConfigException("--transport must name at least one client transport");
+        }
+        return new Chosen(
+                values.text("backend"),
+                values.text("consensus"),
+                values.optionalText("log").filter(name -> !name.isEmpty()).orElse(null),
+                transports,
+                values.text("peer-transport"),
+                values.list("auth"));
+    }
+}

@@ -1,0 +1,208 @@
+package dev.quoin.server.config;
+
+import dev.quoin.api.Provider;
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.config.ConfigKey;
+import dev.quoin.api.config.ConfigSpec;
+import dev.quoin.api.config.ConfigValues;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings from all sources, with etcd's precedence: only the configuration file if there is one, otherwise flags
+ * and then variables. Values remain strings until a provider's spec parses them.
+ */
+public final class Settings {
+    private final ConfigSpec node;
+    private final FlagTable table;
+    private final Map<String, String> texts;
+    private final Map<String, String> variables;
+    private final Map<String, String> gone;
+    private final List<String> unknownVariables;
+    private final @Nullable Path file;
+    private final HelpWanted help;
+
+    private Settings(
+            ConfigSpec node,
+            FlagTable table,
+            Map<String, String> texts,
+            Map<String, String> variables,
+            Map<String, String> gone,
+            List<String> unknownVariables,
+            @Nullable Path file,
+            HelpWanted help) {
+        this.node = node;
+        this.table = table;
+        this.texts = texts;
+        this.variables = variables;
+        this.gone = gone;
+        this.unknownVariables = unknownVariables;
+        this.file = file;
+        this.help = help;
+    }
+
+    /** Reads all sources with the keys of the node and of some providers. */
+    public static Settings read(
+            List<String> arguments,
+            Map<String, String> variables,
+            ConfigSpec node,
+            List<? extends Provider> providers) {
+        FlagTable table = new FlagTable(node, providers);
+        CommandLine line = CommandLine.parse(arguments, table);
+        String given = line.texts().getOrDefault("config-file", Environment.configFile(variables));
+        if (line.help() != HelpWanted.NONE) {
+            return new Settings(node, table, Map.of(), Map.of(), Map.of(), List.of(), null, line.help());
+        }
+        if (!given.isEmpty()) {
+            Path path = Path.of(given);
+            ConfigFile file = ConfigFile.read(path, table);
+            return new Settings(node, table, file.texts(), Map.of(), file.gone(), List.of(), path, HelpWanted.NONE);
+        }
+        Environment environment =
+                Environment.read(variables, table, line.texts().keySet());
+        Map<String, String> texts = new LinkedHashMap<>(environment.texts());
+        texts.putAll(line.texts());
+        Map<String, String> gone = new LinkedHashMap<>(environment.gone());
+        gone.putAll(line.gone());
+        return new Settings(node, table, texts, environment.origins(), gone, environment.unknown(), null, line.help());
+    }
+
+    /** Returns the requested help. */
+    public HelpWanted help() {
+        return help;
+    }
+
+    /** The text that was given for a flag, or null. */
+    public @Nullable String text(String flag) {
+        return texts.get(flag);
+    }
+
+    /** Returns the origin of a flag's value: a file, a variable, a flag or the default. */
+    public String origin(String flag) {
+        if (!texts.containsKey(flag)) {
+            return "default";
+        }
+        return file != null ? "file " + file : variables.getOrDefault(flag, "flag");
+    }
+
+    /**
+     * Prefixes an error with the variables or file that set the flags it mentions, so that the operator can find them.
+     * Errors about command-line arguments are returned unchanged.
+     */
+    public RuntimeException named(RuntimeException error) {
+        String message = String.valueOf(error.getMessage());
+        String origins = texts.keySet().stream()
+                .filter(flag -> isNamed(flag, message))
+                .map(flag -> file != null ? file.toString() : variables.getOrDefault(flag, ""))
+                .filter(origin -> !origin.isEmpty() && !message.contains(origin))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return origins.isEmpty() ? error : new ConfigException(origins + ": " + message);
+    }
+
+    private static boolean isNamed(String flag, String message) {
+        int end = message.indexOf("--" + flag) + 2 + flag.length();
+        return end > 1 + flag.length()
+                && (end == message.length() || "-abcdefghijklmnopqrstuvwxyz".indexOf(message.charAt(end)) < 0);
+    }
+
+    /** Returns all known flags. */
+    public FlagTable table() {
+        return table;
+    }
+
+    /** Returns the configuration file, or null. */
+    public @Nullable Path file() {
+        return file;
+    }
+
+    /** Returns the given keys that etcd has removed, as the operator spelled them, each with an explanation. */
+    public Map<String, String> gone() {
+        return gone;
+    }
+
+    /** Returns the unknown variables that have Quoin's or etcd's prefix. */
+    public List<String> unknownVariables() {
+        return unknownVariables;
+    }
+
+    /** The node's own values. */
+    public ConfigValues node() {
+        Map<String, String> own = new LinkedHashMap<>();
+        texts.forEach((name, text) -> {
+            if (node.key(name).isPresent()) {
+                own.put(name, text);
+            }
+        });
+        return node.read(own);
+    }
+
+    /**
+     * Returns a provider's values. If a key is unset and the node has a key of the same name, such as
+     * {@code heartbeat-interval}, it inherits the node's value.
+     */
+    public ConfigValues of(Provider provider) {
+        Map<String, String> own = new LinkedHashMap<>();
+        Map<String, String> flags = new LinkedHashMap<>();
+        ConfigSpec spec = table.specOf(provider);
+        for (ConfigKey key : spec.keys()) {
+            String flag = key.flag(provider.name());
+            if (!texts.containsKey(flag) && node.key(key.name()).isPresent()) {
+                flag = key.name();
+            }
+            String text = texts.get(flag);
+            if (text != null) {
+                own.put(key.name(), text);
+            }
+            flags.put(key.name(), flag);
+        }
+        return spec.read(own, flags::get);
+    }
+
+    /** Returns the providers that are selected implicitly because one of their bare keys is set. */
+    public Set<String> chosenByFlag() {
+        Set<String> owners = new TreeSet<>();
+        for (String name : texts.keySet()) {
+            Flag flag = table.find(name);
+            if (flag != null && flag.key().bare()) {
+                owners.add(flag.owner());
+            }
+        }
+        return owners;
+    }
+
+    /**
+     * Rejects a node key that is set although the provider that must implement it does not declare it.
+     *
+     * @throws ConfigException naming the key and the provider
+     */
+    public void requireTaken(String key, Provider provider) {
+        if (texts.containsKey(key) && provider.configSpec().key(key).isEmpty()) {
+            throw new ConfigException(
+                    "--" + key + " has no effect with " + provider.name() + ", which does not know it");
+        }
+    }
+
+    /**
+     * Rejects flags of unselected providers, because they would have no effect.
+     *
+     * @throws ConfigException naming the first such flag
+     */
+    public void requireOwners(List<? extends Provider> chosen) {
+        TreeSet<String> names = new TreeSet<>();
+        chosen.forEach(provider -> names.add(provider.name()));
+        for (String name : texts.keySet()) {
+            Flag flag = table.find(name);
+            if (flag != null && !flag.owner().isEmpty() && !names.contains(flag.owner())) {
+                throw new ConfigException("--" + name + " is given, but its plugin " + flag.owner()
+                        + " is not chosen; chosen are " + String.join(", ", names));
+            }
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.quoin.server.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.quoin.api.config.ConfigException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/** Reads user-edited text files, with or without a byte order mark. */
+public final class TextFile {
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
+
+    private TextFile() {}
+
+    /**
+     * The text of a file in UTF-8.
+     *
+     * @throws ConfigException with one line that names the file
+     */
+    public static String read(Path file) {
+        byte[] bytes = bytes(file);
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CharBuffer out = CharBuffer.allocate(bytes.length);
+        if (UTF_8.newDecoder().decode(in, out, true).isError()) {
+            throw new ConfigException("read " + file + ": line " + line(bytes, in.position())
+                    + " is not in UTF-8: save the file in that encoding");
+        }
+        String text = out.flip().toString();
+        return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
+    }
+
+    private static byte[] bytes(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (NoSuchFileException e) {
+            throw new ConfigException("open " + file + ": no such file or directory");
+        } catch (AccessDeniedException e) {
+            throw new ConfigException("open " + file + ": permission denied");
+        } catch (IOException e) {
+            throw new ConfigException("read " + file + ": " + e.getMessage());
+        }
+    }
+
+    private static int line(byte[] bytes, int position) {
+        int line = 1;
+        for (int i = 0; i < position; i++) {
+            if (bytes[i] == '\n') {
+                line++;
+            }
+        }
+        return line;
+    }
+}

@@ -1,0 +1,97 @@
+package dev.quoin.server.config;
+
+import dev.quoin.api.config.ConfigException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.composer.Composer;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+
+/**
+ * Reads a YAML file and keeps all scalars as written. YAML would convert {@code 1.10} or {@code 12e4} to a number and
+ * lose the spelling; here the key determines the type.
+ */
+final class YamlFile {
+    private final Path file;
+
+    private YamlFile(Path file) {
+        this.file = file;
+    }
+
+    /** Returns the content as maps, lists and strings. Empty values are null. */
+    static @Nullable Object read(Path file) {
+        return new YamlFile(file).root();
+    }
+
+    private @Nullable Object root() {
+        String text = TextFile.read(file);
+        try {
+            LoadSettings settings =
+                    LoadSettings.builder().setLabel(file.toString()).build();
+            ParserImpl parser = new ParserImpl(settings, new StreamReader(settings, text));
+            Node root = new Composer(settings, parser).getSingleNode().orElse(null);
+            return root == null ? null : value(root);
+        } catch (MarkedYamlEngineException e) {
+            throw wrong(e.getProblemMark().orElse(null), e.getProblem());
+        } catch (YamlEngineException e) {
+            throw wrong(null, e.getMessage());
+        }
+    }
+
+    private @Nullable Object value(Node node) {
+        if (node.isRecursive()) {
+            throw wrong(node.getStartMark().orElse(null), "what stands here contains itself");
+        }
+        if (node instanceof ScalarNode scalar) {
+            return isNull(scalar) ? null : scalar.getValue();
+        }
+        if (node instanceof SequenceNode sequence) {
+            List<@Nullable Object> list = new ArrayList<>();
+            for (Node element : sequence.getValue()) {
+                list.add(value(element));
+            }
+            return list;
+        }
+        return section((MappingNode) node);
+    }
+
+    private Map<String, @Nullable Object> section(MappingNode node) {
+        Map<String, @Nullable Object> section = new LinkedHashMap<>();
+        for (NodeTuple entry : node.getValue()) {
+            String key = String.valueOf(value(entry.getKeyNode()));
+            if (section.containsKey(key)) {
+                throw wrong(entry.getKeyNode().getStartMark().orElse(null), "found duplicate key " + key);
+            }
+            section.put(key, value(entry.getValueNode()));
+        }
+        return section;
+    }
+
+    private static boolean isNull(ScalarNode scalar) {
+        return scalar.getScalarStyle() == ScalarStyle.PLAIN
+                && switch (scalar.getValue()) {
+                    case "", "~", "null", "Null", "NULL" -> true;
+                    default -> false;
+                };
+    }
+
+    private ConfigException wrong(@Nullable Mark mark, @Nullable String why) {
+        String line = mark == null ? "" : " in line " + (mark.getLine() + 1);
+        return new ConfigException("configuration file " + file + " cannot be understood" + line + ": "
+                + String.valueOf(why).strip().replaceAll("\\s*\\R\\s*", "; "));
+    }
+}

@@ -1,0 +1,179 @@
+package dev.quoin.server.data;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.storage.StorageException;
+import dev.quoin.backend.support.DirectoryLock;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A member's data directory, locked by this process until it is closed. See docs/formats.md for the layout. Not
+ * thread-safe.
+ */
+public final class DataDirectory implements AutoCloseable {
+    static final String MEMBER = "member";
+    static final String IDENTITY = "identity";
+    static final String LOG = "wal";
+    static final String IDENTITY_DRAFT = "identity.new";
+    static final String LOCK = "lock";
+
+    private final Path path;
+    private final Path member;
+    private final DirectoryLock lock;
+
+    private DataDirectory(Path path, DirectoryLock lock) {
+        this.path = path;
+        this.member = path.resolve(MEMBER);
+        this.lock = lock;
+    }
+
+    /**
+     * Opens or creates a data directory and locks it.
+     *
+     * @throws ConfigException naming the directory, when it cannot be used, belongs to something else, or another
+     *     process holds it
+     */
+    public static DataDirectory open(Path path) {
+        ForeignFiles.check(path);
+        try {
+            Folders.create(path);
+            Folders.create(path.resolve(MEMBER));
+            return new DataDirectory(path, lock(path));
+        } catch (IOException e) {
+            throw Folders.cannotAccess(path, e);
+        }
+    }
+
+    private static DirectoryLock lock(Path path) throws IOException {
+        DirectoryLock lock = DirectoryLock.tryAcquire(path.resolve(MEMBER).resolve(LOCK));
+        if (lock == null) {
+            throw new ConfigException("data directory " + path + " is in use by another process");
+        }
+        return lock;
+    }
+
+    /**
+     * Reads the identity of a data directory, which another process may be using.
+     *
+     * @throws ConfigException if the directory does not exist or is not Quoin's
+     */
+    public static MemberFile identityAt(Path path) {
+        if (!Files.exists(path)) {
+            throw new ConfigException("there is no data directory " + path);
+        }
+        return identity(path)
+                .orElseThrow(() -> new ConfigException(
+                        path + " is not a data directory of Quoin: it has no " + Path.of(MEMBER, IDENTITY)));
+    }
+
+    /**
+     * Runs the startup checks on a data directory, which need not exist, and returns its identity. Writes nothing.
+     *
+     * @throws ConfigException if the directory belongs to another program
+     */
+    public static Optional<MemberFile> look(Path path) {
+        ForeignFiles.check(path);
+        return identity(path);
+    }
+
+    /**
+     * Returns true if the member has an identity and a log, so that the initial cluster no longer matters.
+     *
+     * @param log the directory of the consensus log
+     */
+    public static boolean isInUse(Path path, Path log) {
+        if (!Files.exists(path.resolve(MEMBER).resolve(IDENTITY)) || !Files.isDirectory(log)) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(log)) {
+            return files.anyMatch(file -> !Guard.is(file));
+        } catch (IOException e) {
+            throw Folders.cannotAccess(path, e);
+        }
+    }
+
+    /** Returns the default directory of the consensus log. */
+    public static Path logAt(Path path) {
+        return path.resolve(MEMBER).resolve(LOG);
+    }
+
+    /** Returns the member's identity, or empty if the directory is new. */
+    public Optional<MemberFile> identity() {
+        return identity(path);
+    }
+
+    private static Optional<MemberFile> identity(Path path) {
+        Path file = path.resolve(MEMBER).resolve(IDENTITY);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            if (Files.size(file) > MemberFile.MAX_BYTES) {
+                throw new ConfigException(file + " is damaged (it is too long)");
+            }
+            return Optional.of(MemberFile.decode(file, Files.readAllBytes(file)));
+        } catch (IOException e) {
+            throw Folders.cannotAccess(path, e);
+        }
+    }
+
+    /** Durably writes the identity file, which marks the directory as initialized. */
+    public void record(MemberFile identity) {
+        Path draft = member.resolve(IDENTITY_DRAFT);
+        try {
+            try (FileChannel file = FileChannel.open(
+                    draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+                ByteBuffer content = ByteBuffer.wrap(identity.encode());
+                while (content.hasRemaining()) {
+                    file.write(content);
+                }
+                file.force(true);
+            }
+            Files.move(draft, member.resolve(IDENTITY), StandardCopyOption.ATOMIC_MOVE);
+            Folders.sync(member);
+        } catch (IOException e) {
+            throw Folders.cannotAccess(path, e);
+        }
+    }
+
+    /** Returns the subdirectory that holds all of Quoin's files. */
+    public Path member() {
+        return member;
+    }
+
+    /** Returns the directory of the storage backend, creating it if necessary. */
+    public Path store() {
+        return inside("store");
+    }
+
+    /** Returns the default directory of the consensus log, creating it if necessary. */
+    public Path log() {
+        return inside(LOG);
+    }
+
+    private Path inside(String name) {
+        try {
+            return Folders.create(member.resolve(name));
+        } catch (IOException e) {
+            throw Folders.cannotAccess(path, e);
+        }
+    }
+
+    /** Releases the lock. */
+    @Override
+    public void close() {
+        try {
+            lock.close();
+        } catch (StorageException e) {
+            // The lock ends with the process in any case, and nothing was written through its channel.
+            return;
+        }
+    }
+}

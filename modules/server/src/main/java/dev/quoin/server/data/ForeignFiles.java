@@ -1,0 +1,97 @@
+package dev.quoin.server.data;
+
+import dev.quoin.api.config.ConfigException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Inspects a data directory before the first write, so that files of other programs are never modified. */
+final class ForeignFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(ForeignFiles.class);
+
+    /** Directories that may precede any data: one created by the file system, and one for generated certificates. */
+    private static final Set<String> HARMLESS = Set.of("lost+found", "fixtures");
+
+    /** Certificates and settings, which operators keep beside the data. */
+    private static final Pattern SETTINGS = Pattern.compile(".+\\.(pem|crt|cer|key|csr|srl|conf|ya?ml|env)");
+
+    /** Files left by a startup that was interrupted before it wrote the identity. */
+    private static final Set<String> BEGINNINGS = Set.of(DataDirectory.LOCK, DataDirectory.IDENTITY_DRAFT);
+
+    private ForeignFiles() {}
+
+    static void check(Path path) {
+        if (!Files.exists(path)) {
+            return;
+        }
+        try {
+            check(path, names(path));
+        } catch (IOException e) {
+            throw Folders.cannotAccess(path, e);
+        }
+    }
+
+    private static void check(Path path, List<String> names) throws IOException {
+        Path member = path.resolve(DataDirectory.MEMBER);
+        List<String> others = names.stream()
+                .filter(n -> !HARMLESS.contains(n) && !n.equals(DataDirectory.MEMBER))
+                .toList();
+        if (Files.exists(member.resolve(DataDirectory.IDENTITY))) {
+            warn(path, others);
+            return;
+        }
+        if (Files.exists(member.resolve("snap")) || names.contains("proxy")) {
+            throw new ConfigException("data directory " + path + " belongs to etcd (it has "
+                    + (names.contains("proxy") ? "proxy" : "member/snap")
+                    + "): choose another --data-dir, or bring its data in with quoinutl import --from-etcd");
+        }
+        List<String> data = new ArrayList<>();
+        for (String name : names) {
+            if (!isHarmless(path.resolve(name))) {
+                data.add(name);
+            }
+        }
+        if (!data.isEmpty()) {
+            throw new ConfigException("data directory " + path + " is not empty and is not Quoin's (it has "
+                    + data.getFirst() + "): choose another --data-dir");
+        }
+        warn(path, others);
+    }
+
+    private static void warn(Path path, List<String> others) {
+        others.forEach(name -> LOG.atWarn()
+                .addKeyValue("filename", name)
+                .addKeyValue("data-dir", path)
+                .log("found invalid file under data directory"));
+    }
+
+    /** Returns true if the file cannot hold data: a hidden file, a settings file, or a directory of only such files. */
+    private static boolean isHarmless(Path file) throws IOException {
+        String name = file.getFileName().toString();
+        if (name.startsWith(".") || HARMLESS.contains(name) || BEGINNINGS.contains(name)) {
+            return true;
+        }
+        if (!Files.isDirectory(file)) {
+            return SETTINGS.matcher(name).matches();
+        }
+        for (String inside : names(file)) {
+            if (!isHarmless(file.resolve(inside))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(f -> f.getFileName().toString()).sorted().toList();
+        }
+    }
+}

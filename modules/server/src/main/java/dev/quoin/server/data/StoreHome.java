@@ -1,0 +1,235 @@
+package dev.quoin.server.data;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.core.snapshot.BackendHome;
+import dev.quoin.core.snapshot.StoreCopy;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The directory of the storage backend. Each store has a numbered subdirectory, and an empty file {@code N.complete}
+ * marks a store as complete. The complete store with the highest number is current, so creating a marker replaces the
+ * store atomically. See docs/formats.md.
+ */
+public final class StoreHome implements BackendHome {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreHome.class);
+
+    private static final String COMPLETE = ".complete";
+    private static final String SCRATCH = ".scratch";
+    private static final String NUMBER = "[1-9][0-9]{0,8}";
+
+    private final Path folder;
+    private final Function<Path, StorageBackend> opener;
+    private final Predicate<Path> fits;
+    private final @Nullable Reserve reserve;
+    private final Map<StorageBackend, Integer> replaced = new ConcurrentHashMap<>();
+    private int current;
+    private @Nullable StorageBackend present;
+
+    /**
+     * Manages the stores in a directory.
+     *
+     * @param opener opens a backend in the given subdirectory
+     */
+    public StoreHome(Path folder, Function<Path, StorageBackend> opener) {
+        this(folder, opener, store -> true, null);
+    }
+
+    /**
+     * Manages the stores in a directory, and rewrites the current store on open if its encryption must change.
+     *
+     * @param fits returns true if the store in a directory needs no rewrite
+     * @param reserve the reserved disk space, or null
+     */
+    public StoreHome(
+            Path folder, Function<Path, StorageBackend> opener, Predicate<Path> fits, @Nullable Reserve reserve) {
+        this.reserve = reserve;
+        this.folder = folder;
+        this.opener = opener;
+        this.fits = fits;
+    }
+
+    @Override
+    public StorageBackend open() {
+        try {
+            current = highestComplete();
+            if (current == 0) {
+                current = 1;
+                markComplete(current);
+            }
+            removeOthers();
+            Path found = Folders.create(store(current));
+            boolean fitting = fits.test(found);
+            StorageBackend opened = opener.apply(found);
+            present = opened;
+            return fitting ? opened : rewrite(opened);
+        } catch (IOException e) {
+            throw Folders.cannotAccess(folder, e);
+        }
+    }
+
+    /** A crash at any moment leaves the old store, or the new one. */
+    private StorageBackend rewrite(StorageBackend old) throws IOException {
+        LOG.atInfo().addKeyValue("path", store(current)).log("writing the store again, because its encryption changes");
+        Staged fresh = stage();
+        try {
+            long rows = StoreCopy.copy(old, fresh.backend());
+            fresh.backend().sync();
+            fresh.promote();
+            LOG.atInfo()
+                    .addKeyValue("path", store(current))
+                    .addKeyValue("rows", rows)
+                    .log("wrote the store again");
+        } catch (IOException | RuntimeException e) {
+            fresh.backend().close();
+            old.close();
+            throw e;
+        }
+        old.close();
+        forget(old);
+        return fresh.backend();
+    }
+
+    private int highestComplete() throws IOException {
+        return names().stream()
+                .filter(name -> name.endsWith(COMPLETE))
+                .map(name -> name.substring(0, name.length() - COMPLETE.length()))
+                .filter(name -> name.matches(NUMBER))
+                .mapToInt(Integer::parseInt)
+                .max()
+                .orElse(0);
+    }
+
+    private List<String> names() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        }
+    }
+
+    /** Removes incomplete and replaced stores and their scratch files. */
+    private void removeOthers() throws IOException {
+        for (String name : names()) {
+            String number = name.endsWith(COMPLETE) ? name.substring(0, name.length() - COMPLETE.length()) : name;
+            if (number.matches(NUMBER) && Integer.parseInt(number) != current || name.endsWith(SCRATCH)) {
+                remove(folder.resolve(name));
+            }
+        }
+    }
+
+    private static void remove(Path path) throws IOException {
+        try (Stream<Path> files = Files.walk(path)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    private Path store(int number) {
+        return folder.resolve(Integer.toString(number));
+    }
+
+    private void markComplete(int number) throws IOException {
+        Files.createFile(folder.resolve(number + COMPLETE));
+        Folders.sync(folder);
+    }
+
+    @Override
+    public Staged stage() {
+        try {
+            return new Filling(current + 1);
+        } catch (IOException e) {
+            throw new ConfigException("cannot make room for a snapshot in " + folder + ": " + e.getMessage());
+        }
+    }
+
+    /** Deletes the marker first, so that a crash cannot leave a partial store that looks complete. */
+    @Override
+    public void forget(StorageBackend closed) {
+        Integer number = replaced.remove(closed);
+        if (number != null) {
+            try {
+                Files.deleteIfExists(folder.resolve(number + COMPLETE));
+                remove(store(number));
+            } catch (IOException e) {
+                LOG.atWarn()
+                        .addKeyValue("path", store(number))
+                        .addKeyValue("error", String.valueOf(e.getMessage()))
+                        .log("cannot remove a store that was replaced; the next start does");
+            }
+        }
+    }
+
+    @Override
+    public void giveRoom() {
+        if (reserve != null) {
+            reserve.give();
+        }
+    }
+
+    @Override
+    public void keepRoom() {
+        if (reserve != null) {
+            reserve.fill();
+        }
+    }
+
+    private final class Filling implements Staged {
+        private final int number;
+        private final StorageBackend backend;
+
+        Filling(int number) throws IOException {
+            this.number = number;
+            if (Files.exists(store(number))) {
+                remove(store(number));
+            }
+            this.backend = opener.apply(Folders.create(store(number)));
+        }
+
+        @Override
+        public StorageBackend backend() {
+            return backend;
+        }
+
+        @Override
+        public Path scratch() {
+            return folder.resolve(number + SCRATCH);
+        }
+
+        @Override
+        public void promote() {
+            try {
+                markComplete(number);
+                if (present != null) {
+                    replaced.put(present, current);
+                }
+                current = number;
+                present = backend;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public void discard() {
+            backend.close();
+            try {
+                remove(store(number));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.quoin.server.data;
+
+import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.host.Sealing;
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.backend.support.sealed.SealedBackendProvider;
+import dev.quoin.core.node.Node;
+import dev.quoin.server.plugin.PluginCalls;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/**
+ * Opens a member's stores. An existing store is opened as it was written, encrypted or not; a new one follows the
+ * configuration.
+ *
+ * @param config the backend's configuration
+ * @param owner the member
+ */
+public record StoreOpener(StorageBackendProvider backend, ConfigValues config, Sealing sealing, MemberIdentity owner) {
+    /** Opens the store in a directory. */
+    public StorageBackend open(Path folder) {
+        boolean sealed = isNew(folder) ? sealing.isOn() : SealedBackendProvider.isSealed(folder);
+        String name = "cluster %x member %x".formatted(owner.clusterId(), owner.memberId());
+        StorageBackendProvider provider = sealed ? new SealedBackendProvider(backend, sealing, name) : backend;
+        return PluginCalls.in(backend, () -> provider.open(config, new StorageBackendContext(folder, Node.tables())));
+    }
+
+    /** Returns true if the store is new or its encryption matches the configuration. */
+    public boolean fits(Path folder) {
+        return SealedBackendProvider.isSealed(folder) == sealing.isOn() || isNew(folder);
+    }
+
+    private static boolean isNew(Path folder) {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.findAny().isEmpty();
+        } catch (IOException e) {
+            throw Folders.cannotAccess(folder, e);
+        }
+    }
+}

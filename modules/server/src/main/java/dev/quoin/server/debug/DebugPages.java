@@ -1,0 +1,55 @@
+package dev.quoin.server.debug;
+
+import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.transport.Page;
+import dev.quoin.api.transport.PageHandler;
+import dev.quoin.api.transport.Pages;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Serves {@code /debug/vars} and, if enabled, thread dumps and flight recordings. */
+public final class DebugPages implements Pages {
+    private static final String INDEX = """
+            /debug/vars                  settings, memory and the state of consensus, as JSON
+            /debug/threads               every thread and what it does
+            /debug/recording?seconds=10  a recording by Java's flight recorder, for jfr or JDK Mission Control
+            """;
+
+    private final Map<String, PageHandler> pages;
+
+    /**
+     * Creates the pages.
+     *
+     * @param agent runs the slow work
+     * @param deep whether to serve thread dumps and recordings
+     */
+    public DebugPages(Supplier<ConsensusStatus> consensus, long memberId, Agent agent, boolean deep) {
+        PageHandler vars = onAgent(agent, () -> Variables.page(consensus.get(), memberId));
+        PageHandler index = (request, answer) -> answer.accept(Page.text(INDEX));
+        pages = deep
+                ? Map.of(
+                        "/debug/vars", vars,
+                        "/debug/", index,
+                        "/debug/pprof/", index,
+                        "/debug/threads", onAgent(agent, Threads::page),
+                        "/debug/recording", new RecordingPage(agent))
+                : Map.of("/debug/vars", vars);
+    }
+
+    private static PageHandler onAgent(Agent agent, Supplier<Page> page) {
+        return (request, answer) -> {
+            if (!request.method().equals("GET")) {
+                answer.accept(Page.onlyAllowed("GET"));
+            } else if (!agent.offer(() -> answer.accept(page.get()))) {
+                answer.accept(Page.error(503, "too many requests for this page wait"));
+            }
+        };
+    }
+
+    @Override
+    public @Nullable PageHandler page(String path) {
+        return pages.get(path);
+    }
+}

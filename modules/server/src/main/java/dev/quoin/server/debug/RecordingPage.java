@@ -1,0 +1,101 @@
+package dev.quoin.server.debug;
+
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.transport.Page;
+import dev.quoin.api.transport.PageHandler;
+import dev.quoin.api.transport.PageRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.ParseException;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import jdk.jfr.Configuration;
+import jdk.jfr.Recording;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves a Java Flight Recorder profile. Only one recording runs at a time, limited in duration and size. */
+final class RecordingPage implements PageHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(RecordingPage.class);
+    private static final int DEFAULT_SECONDS = 10;
+    private static final int MAX_SECONDS = 60;
+    private static final long MAX_BYTES = 32 << 20;
+
+    private final Agent agent;
+    private final AtomicBoolean underWay = new AtomicBoolean();
+
+    RecordingPage(Agent agent) {
+        this.agent = agent;
+    }
+
+    @Override
+    public void serve(PageRequest request, Consumer<Page> answer) {
+        int seconds = seconds(request.first("seconds"));
+        if (!request.method().equals("GET")) {
+            answer.accept(Page.onlyAllowed("GET"));
+        } else if (seconds < 1) {
+            answer.accept(Page.error(400, "seconds must be a whole number from 1 to " + MAX_SECONDS));
+        } else if (!underWay.compareAndSet(false, true)) {
+            answer.accept(Page.error(503, "a recording is under way"));
+        } else if (!agent.offer(() -> record(seconds, answer))) {
+            underWay.set(false);
+            answer.accept(Page.error(503, "too many requests for this page wait"));
+        }
+    }
+
+    /** Returns the requested duration, or a value below 1 if it is invalid. */
+    private static int seconds(String text) {
+        if (text.isEmpty()) {
+            return DEFAULT_SECONDS;
+        }
+        try {
+            int seconds = Integer.parseInt(text);
+            return seconds > MAX_SECONDS ? 0 : seconds;
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+
+    // Closed by the task that ends it.
+    @SuppressWarnings("resource")
+    private void record(int seconds, Consumer<Page> answer) {
+        try {
+            Recording recording = new Recording(Configuration.getConfiguration("profile"));
+            recording.setMaxSize(MAX_BYTES);
+            recording.start();
+            agent.schedule(TimeUnit.SECONDS.toNanos(seconds), () -> answer.accept(end(recording)));
+        } catch (IOException | ParseException | RuntimeException e) {
+            underWay.set(false);
+            answer.accept(failed(e));
+        }
+    }
+
+    private Page end(Recording recording) {
+        try (recording) {
+            recording.stop();
+            Path file = Files.createTempFile("quoin", ".jfr");
+            try {
+                recording.dump(file);
+                return new Page(
+                        200,
+                        "application/octet-stream",
+                        Map.of("Content-Disposition", "attachment; filename=\"quoin.jfr\""),
+                        Files.readAllBytes(file));
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException | RuntimeException e) {
+            return failed(e);
+        } finally {
+            underWay.set(false);
+        }
+    }
+
+    private static Page failed(Exception cause) {
+        LOG.warn("a recording failed", cause);
+        return Page.error(500, "the recording failed: " + cause.getMessage());
+    }
+}

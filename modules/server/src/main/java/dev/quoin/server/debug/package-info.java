@@ -1,0 +1,5 @@
+/** Debug pages for a running node. */
+@NullMarked
+package dev.quoin.server.debug;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,134 @@
+package dev.quoin.server.discovery;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.server.config.ClusterSource;
+import dev.quoin.server.config.InitialCluster;
+import dev.quoin.server.config.NodeOptions;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import javax.naming.NamingException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The initial cluster from DNS, {@code --discovery-srv}: {@code _etcd-server-ssl._tcp} gives members with https,
+ * {@code _etcd-server._tcp} those without. A record that resolves to one of this member's own peer URLs is this member;
+ * the others are named by number, as in etcd.
+ */
+public final class SrvDiscovery {
+    private static final Logger LOG = LoggerFactory.getLogger(SrvDiscovery.class);
+
+    private final NodeOptions options;
+    private final ClusterSource.Srv srv;
+    private final SearchList search = SearchList.ofSystem();
+
+    private SrvDiscovery(NodeOptions options, ClusterSource.Srv srv) {
+        this.options = options;
+        this.srv = srv;
+    }
+
+    /**
+     * Looks up the cluster.
+     *
+     * @throws ConfigException if there are no records or none matches this member
+     */
+    public static InitialCluster find(NodeOptions options, ClusterSource.Srv srv) {
+        return new SrvDiscovery(options, srv).find();
+    }
+
+    private InitialCluster find() {
+        String suffix = srv.serviceName().isEmpty() ? "" : "-" + srv.serviceName();
+        List<String> members = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        lookUp("https", "etcd-server-ssl" + suffix, members, failures);
+        lookUp("http", "etcd-server" + suffix, members, failures);
+        if (members.isEmpty()) {
+            throw failed(String.join("; ", failures));
+        }
+        members.forEach(member -> LOG.atInfo().addKeyValue("node", member).log("found a member in DNS"));
+        InitialCluster cluster = InitialCluster.parse(
+                String.join(",", members), options.joining().cluster().token());
+        if (!cluster.members().containsKey(options.identity().name())) {
+            throw failed("cannot find local etcd member \"" + options.identity().name() + "\" in SRV records");
+        }
+        return cluster;
+    }
+
+    private static ConfigException failed(String why) {
+        return new ConfigException("error setting up initial cluster: " + why);
+    }
+
+    private void lookUp(String scheme, String service, List<String> members, List<String> failures) {
+        String failure = "";
+        int unnamed = 0;
+        List<String> found = new ArrayList<>();
+        try {
+            Map<InetSocketAddress, URI> own = own();
+            for (SrvRecords.Target target : SrvRecords.find("_" + service + "._tcp." + srv.domain(), search)) {
+                URI self = self(target, own);
+                String url = scheme + "://" + target.host() + ":" + target.port();
+                if (self != null && !scheme.equals(self.getScheme())) {
+                    failure = "bootstrap at " + url + " from DNS for " + service
+                            + " has scheme mismatch with expected peer " + self;
+                } else {
+                    found.add((self == null
+                                    ? Integer.toString(unnamed++)
+                                    : options.identity().name()) + "=" + url);
+                }
+            }
+        } catch (NamingException | UnknownHostException e) {
+            failure = reason(e);
+        }
+        if (found.isEmpty()) {
+            failures.add("error querying DNS SRV records for _" + service + " " + failure);
+        }
+        members.addAll(found);
+    }
+
+    /** Without the line breaks and class names that some of the JDK's messages have. */
+    private static String reason(Exception e) {
+        return e instanceof UnknownHostException
+                ? "lookup " + e.getMessage() + ": no such host"
+                : String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
+    }
+
+    private Map<InetSocketAddress, URI> own() throws UnknownHostException {
+        Map<InetSocketAddress, URI> own = new HashMap<>();
+        for (URI url : options.urls().advertisePeer()) {
+            resolve(url.getHost(), url.getPort()).forEach(address -> own.putIfAbsent(address, url));
+        }
+        return own;
+    }
+
+    /**
+     * Returns this member's URL that matches the target, or null. A target that does not resolve still counts as
+     * another member. Otherwise each member might found a separate cluster from the members it can resolve.
+     */
+    private static @Nullable URI self(SrvRecords.Target target, Map<InetSocketAddress, URI> own) {
+        try {
+            return resolve(target.host(), target.port()).stream()
+                    .map(own::get)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse(null);
+        } catch (UnknownHostException e) {
+            LOG.atWarn().addKeyValue("host", target.host()).log("a member found in DNS has no address there");
+            return null;
+        }
+    }
+
+    private static List<InetSocketAddress> resolve(String host, int port) throws UnknownHostException {
+        return Arrays.stream(InetAddress.getAllByName(host))
+                .map(address -> new InetSocketAddress(address, port))
+                .toList();
+    }
+}

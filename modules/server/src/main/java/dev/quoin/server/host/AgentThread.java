@@ -1,0 +1,107 @@
+package dev.quoin.server.host;
+
+import dev.quoin.api.host.Clock;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The thread of an agent. It parks only when it has no work.
+ *
+ * <p>It yields before parking and after waking. If CPU is scarce, other threads submit more tasks meanwhile, which
+ * enlarges the batch. Otherwise the yield costs about 1 microsecond.
+ */
+final class AgentThread extends Thread {
+    final Visits visits;
+
+    private final ThreadAgent own;
+    private final Clock clock;
+    private final YieldStrategy yielding;
+
+    /**
+     * Set before the last inbox check ahead of parking. A producer that adds a task after that check therefore sees the
+     * flag and unparks the thread, so no wakeup is lost.
+     */
+    private volatile boolean asleep;
+
+    AgentThread(ThreadAgent own, String name, Clock clock, Tuning tuning) {
+        super(name);
+        setDaemon(true);
+        this.own = own;
+        this.clock = clock;
+        this.yielding = new YieldStrategy(clock, tuning);
+        this.visits = new Visits(own, clock, tuning);
+    }
+
+    boolean isAsleep() {
+        return asleep;
+    }
+
+    /** Only the first of many offers pays for the unpark. Concurrent offers may both unpark, which is harmless. */
+    void wake() {
+        if (asleep) {
+            asleep = false;
+            LockSupport.unpark(this);
+        }
+    }
+
+    void awaitEnd() {
+        boolean interrupted = false;
+        while (isAlive()) {
+            try {
+                join();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void run() {
+        while (!own.closing || visits.guest() != null) {
+            if (!work()) {
+                yielding.yield();
+                rest();
+            }
+        }
+        own.end();
+    }
+
+    private boolean work() {
+        ThreadAgent guest = visits.guest();
+        if (guest != null) {
+            return visits.standIn(guest);
+        }
+        boolean worked;
+        // Only a substitute thread can hold the lock, and only for the rest of a non-blocking batch.
+        own.running.lock();
+        try {
+            worked = own.batch();
+        } finally {
+            own.running.unlock();
+        }
+        visits.make();
+        return worked;
+    }
+
+    private void rest() {
+        asleep = true;
+        // From here on, producers see the flag and unpark this thread, so parking returns immediately.
+        long limit = visits.sleepLimit();
+        ThreadAgent guest = visits.guest();
+        ThreadAgent served = guest == null ? own : guest;
+        if (served.inbox.isEmpty() && (guest != null || !own.closing)) {
+            long nanos = Math.min(limit, served.timers.nanosToNext(clock));
+            if (nanos > 0) {
+                LockSupport.parkNanos(this, nanos);
+                // Threads that add something from here on need not wake it again.
+                asleep = false;
+                yielding.yield();
+            }
+        }
+        asleep = false;
+        // Clear the interrupt: it has no meaning here, but would prevent parking and close file channels.
+        Thread.interrupted();
+    }
+}

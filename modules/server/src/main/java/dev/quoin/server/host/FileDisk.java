@@ -1,0 +1,142 @@
+package dev.quoin.server.host;
+
+import dev.quoin.api.host.Disk;
+import dev.quoin.api.host.DiskFile;
+import dev.quoin.api.host.Sealing;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The operating system's files. Safe for use by any thread. */
+public final class FileDisk implements Disk {
+    private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
+    private static final long LOOK_AGAIN_NANOS = 50_000_000L;
+    private static final long TELL_AGAIN_NANOS = 10_000_000_000L;
+
+    private final boolean durable;
+    private final Sealing sealing;
+    private final AtomicLong told = new AtomicLong(System.nanoTime() - TELL_AGAIN_NANOS);
+    private volatile Runnable whenFull = () -> {};
+    private volatile boolean closing;
+
+    /** Creates an unencrypted disk with fsync enabled. */
+    public FileDisk() {
+        this(true, Sealing.NONE);
+    }
+
+    /**
+     * Creates a disk.
+     *
+     * @param durable false to skip fsync
+     * @param sealing the encryption settings
+     */
+    public FileDisk(boolean durable, Sealing sealing) {
+        this.durable = durable;
+        this.sealing = sealing;
+    }
+
+    /** Sets the task that frees space when a volume is full. */
+    public void whenFull(Runnable task) {
+        whenFull = task;
+    }
+
+    /** Stops all waiting for free space, because the process is shutting down. */
+    public void close() {
+        closing = true;
+    }
+
+    @Override
+    public long room(Path directory) {
+        return directory.toFile().getUsableSpace();
+    }
+
+    @Override
+    public boolean awaitRoom(Path directory, IOException failure) {
+        if (closing || !isFull(failure)) {
+            return false;
+        }
+        long before = told.get();
+        long now = System.nanoTime();
+        if (now - before >= TELL_AGAIN_NANOS && told.compareAndSet(before, now)) {
+            LOG.atError()
+                    .addKeyValue("path", directory)
+                    .addKeyValue("error", String.valueOf(failure.getMessage()))
+                    .log("the disk is full; waiting for free space");
+        }
+        whenFull.run();
+        LockSupport.parkNanos(this, LOOK_AGAIN_NANOS);
+        return true;
+    }
+
+    /** Matches the operating system's error texts, because Java has no exception type for a full disk. */
+    private static boolean isFull(IOException failure) {
+        String text = String.valueOf(failure.getMessage());
+        return text.contains("No space left") || text.contains("quota exceeded");
+    }
+
+    @Override
+    public Sealing sealing() {
+        return sealing;
+    }
+
+    @Override
+    public DiskFile open(Path file) throws IOException {
+        return new ChannelFile(
+                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
+                durable);
+    }
+
+    @Override
+    public DiskFile openForRead(Path file) throws IOException {
+        return new ChannelFile(FileChannel.open(file, StandardOpenOption.READ), durable);
+    }
+
+    @Override
+    public boolean exists(Path path) {
+        return Files.exists(path);
+    }
+
+    @Override
+    public List<Path> list(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> names = Files.list(directory)) {
+            return names.sorted().toList();
+        }
+    }
+
+    @Override
+    public void createDirectories(Path directory) throws IOException {
+        Files.createDirectories(directory);
+    }
+
+    @Override
+    public void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    @Override
+    public void delete(Path file) throws IOException {
+        Files.deleteIfExists(file);
+    }
+
+    @Override
+    public void syncDirectory(Path directory) throws IOException {
+        if (!durable) {
+            return;
+        }
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+}

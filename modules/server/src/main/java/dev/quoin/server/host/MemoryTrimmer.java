@@ -1,0 +1,85 @@
+package dev.quoin.server.host;
+
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Host;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/**
+ * Returns memory to the operating system when the node becomes idle. After load, the JVM keeps its enlarged heap and
+ * the C library keeps the memory that the storage engine freed, until each is asked to release it. Releasing takes tens
+ * of milliseconds, so it waits for a quiet period.
+ */
+public final class MemoryTrimmer implements AutoCloseable {
+    private static final long CHECK_NANOS = Duration.ofSeconds(2).toNanos();
+    /** The share of one core above which a node counts as busy. */
+    private static final double BUSY = 0.2;
+    /** The number of consecutive idle checks before memory is released. */
+    private static final int QUIET_CHECKS = 2;
+    /** After this many checks, the pools for large responses have freed their unused chunks. */
+    private static final int LATE_CHECKS = 12;
+
+    private static final int INBOX = 2;
+
+    private final Agent agent;
+    private final Supplier<Duration> processorTime;
+    private final Runnable release;
+    private final Runnable releaseLate;
+    private Duration before;
+    /** Consecutive idle checks since the last load. */
+    private int quiet = LATE_CHECKS;
+
+    /**
+     * Monitors a process.
+     *
+     * @param processorTime returns the CPU time used so far
+     * @param release releases memory
+     * @param releaseLate releases memory that was freed after {@code release} ran
+     */
+    MemoryTrimmer(Host host, Supplier<Duration> processorTime, Runnable release, Runnable releaseLate) {
+        this.processorTime = processorTime;
+        this.release = release;
+        this.releaseLate = releaseLate;
+        before = processorTime.get();
+        agent = host.startAgent("spare-memory", INBOX, () -> {});
+        agent.schedule(CHECK_NANOS, this::check);
+    }
+
+    /** Watches this process. */
+    public static MemoryTrimmer watch(Host host) {
+        ProcessHandle self = ProcessHandle.current();
+        return new MemoryTrimmer(
+                host,
+                () -> self.info().totalCpuDuration().orElse(Duration.ZERO),
+                MemoryTrimmer::releaseNow,
+                NativeHeap::trim);
+    }
+
+    private void check() {
+        Duration now = processorTime.get();
+        boolean busy = now.minus(before).toNanos() > BUSY * CHECK_NANOS;
+        before = now;
+        if (busy) {
+            quiet = 0;
+        } else if (quiet < LATE_CHECKS) {
+            quiet++;
+            if (quiet == QUIET_CHECKS) {
+                release.run();
+            } else if (quiet == LATE_CHECKS) {
+                releaseLate.run();
+            }
+        }
+        agent.schedule(CHECK_NANOS, this::check);
+    }
+
+    /** Shrinks the Java heap and the native heap. */
+    private static void releaseNow() {
+        System.gc();
+        NativeHeap.trim();
+    }
+
+    @Override
+    public void close() {
+        agent.close();
+    }
+}

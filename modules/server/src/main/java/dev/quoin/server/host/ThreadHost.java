@@ -1,0 +1,126 @@
+package dev.quoin.server.host;
+
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Clock;
+import dev.quoin.api.host.Disk;
+import dev.quoin.api.host.Host;
+import dev.quoin.server.metrics.PrometheusMeters;
+import java.security.SecureRandom;
+import java.util.SplittableRandom;
+import java.util.function.IntConsumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The host of a node in production: each agent is a platform thread, files are the operating system's. Safe for use by
+ * any thread.
+ */
+public final class ThreadHost implements Host {
+    /** The exit code after {@link #fatal}. */
+    public static final int FATAL_EXIT_CODE = 3;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ThreadHost.class);
+
+    private final Clock clock = new SystemClock();
+    private final Disk disk;
+    private final PrometheusMeters meters;
+    private final IntConsumer halt;
+    private volatile Blame blame = thrown -> null;
+
+    /** Translates a failure into a more helpful message for the operator. */
+    @FunctionalInterface
+    public interface Blame {
+        /** Returns a one-line explanation, or null if there is none. */
+        @Nullable
+        String line(Throwable thrown);
+    }
+
+    /** Initialized lazily, because it loads Java's cryptography providers. */
+    private static final class Secrets {
+        static final SecureRandom GENERATOR = new SecureRandom();
+    }
+
+    /**
+     * Creates a host that halts the JVM on a fatal error. Shutdown hooks are skipped, because further writes would be
+     * unsafe.
+     */
+    public ThreadHost() {
+        this(new PrometheusMeters(false), new FileDisk());
+    }
+
+    /** Creates a host with the given meters and disk that halts the JVM on a fatal error. */
+    public ThreadHost(PrometheusMeters meters, Disk disk) {
+        this(meters, disk, Runtime.getRuntime()::halt);
+    }
+
+    /**
+     * Creates a host with a custom fatal error handler.
+     *
+     * @param halt receives the exit code; if it returns, the fatal error is thrown
+     */
+    public ThreadHost(PrometheusMeters meters, Disk disk, IntConsumer halt) {
+        this.meters = meters;
+        this.disk = disk;
+        this.halt = halt;
+    }
+
+    /** Preloads the random number generator, which is slow to initialize. */
+    public static void prepare() {
+        Secrets.GENERATOR.nextLong();
+    }
+
+    @Override
+    public Clock clock() {
+        return clock;
+    }
+
+    /** A generator seeded by the operating system; for one thread at a time. Not for secrets. */
+    @Override
+    public RandomGenerator random(String purpose) {
+        return new SplittableRandom(Secrets.GENERATOR.nextLong());
+    }
+
+    @Override
+    public RandomGenerator secrets() {
+        return Secrets.GENERATOR;
+    }
+
+    @Override
+    public Disk disk() {
+        return disk;
+    }
+
+    @Override
+    public Agent startAgent(String name, int inboxCapacity, Runnable afterBatch) {
+        ThreadAgent agent = new ThreadAgent(this, name, inboxCapacity, afterBatch);
+        agent.thread.start();
+        return agent;
+    }
+
+    @Override
+    public PrometheusMeters meters() {
+        return meters;
+    }
+
+    /** Sets the function that may replace the reason given to {@link #fatal} with a better one. */
+    public void blame(Blame known) {
+        blame = known;
+    }
+
+    @Override
+    public void fatal(String reason, @Nullable Throwable cause) {
+        try {
+            String line = cause == null ? null : blame.line(cause);
+            if (line == null) {
+                LOG.error("ending the process: {}", reason, cause);
+            } else {
+                LOG.error("ending the process: {}", line);
+            }
+        } finally {
+            halt.accept(FATAL_EXIT_CODE);
+        }
+        throw new IllegalStateException(reason, cause);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.quoin.server.host;
+
+import dev.quoin.api.host.Clock;
+
+/**
+ * Yields so that, if CPU is scarce, other threads submit more tasks and batches grow. A slow yield indicates a
+ * CPU-bound thread that submits nothing, so the following yields are skipped with exponential backoff. Used by one
+ * thread.
+ *
+ * <p>Batch size thus adapts to the machine's load without a configured delay.
+ */
+final class YieldStrategy {
+
+    private static final int MOST_LEFT_OUT = 1023;
+
+    private final Clock clock;
+    private final long longNanos;
+    /** The number of yields to skip after a slow one. It doubles with each slow yield. */
+    private int pause;
+
+    private int toLeaveOut;
+
+    YieldStrategy(Clock clock, Tuning tuning) {
+        this.longNanos = 1000L * tuning.yieldMicros();
+        this.clock = clock;
+    }
+
+    /** Yields, unless a recent yield was slow. */
+    void yield() {
+        if (longNanos == 0) {
+            return;
+        }
+        if (toLeaveOut > 0) {
+            toLeaveOut--;
+            return;
+        }
+        long begun = clock.nanoTime();
+        Thread.yield();
+        boolean tookLong = clock.nanoTime() - begun > longNanos;
+        pause = tookLong ? Math.min(MOST_LEFT_OUT, 2 * pause + 1) : pause / 2;
+        toLeaveOut = tookLong ? pause : 0;
+    }
+}

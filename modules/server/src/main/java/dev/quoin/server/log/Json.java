@@ -1,0 +1,82 @@
+package dev.quoin.server.log;
+
+import java.util.Collection;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Writes JSON values. */
+public final class Json {
+    private Json() {}
+
+    /** Returns a value as JSON: null, texts, numbers, booleans, and collections and maps of them. */
+    public static String of(@Nullable Object value) {
+        StringBuilder out = new StringBuilder();
+        value(out, value);
+        return out.toString();
+    }
+
+    /** Writes a value as JSON. */
+    public static void value(StringBuilder out, @Nullable Object value) {
+        // A pattern switch would generate a class at run time and delay the first log line.
+        if (value instanceof Collection<?> list) {
+            list(out, list);
+        } else if (value instanceof Map<?, ?> map) {
+            map(out, map);
+        } else if (value == null || value instanceof Boolean || value instanceof Number && !isEndless(value)) {
+            out.append(value);
+        } else {
+            quote(out, value.toString());
+        }
+    }
+
+    private static boolean isEndless(Object number) {
+        return number instanceof Double d && !Double.isFinite(d) || number instanceof Float f && !Float.isFinite(f);
+    }
+
+    private static void list(StringBuilder out, Collection<?> list) {
+        String separator = "[";
+        for (Object item : list) {
+            out.append(separator);
+            value(out, item);
+            separator = ",";
+        }
+        out.append(list.isEmpty() ? "[]" : "]");
+    }
+
+    private static void map(StringBuilder out, Map<?, ?> map) {
+        String separator = "{";
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            out.append(separator);
+            quote(out, String.valueOf(entry.getKey()));
+            out.append(':');
+            value(out, entry.getValue());
+            separator = ",";
+        }
+        out.append(map.isEmpty() ? "{}" : "}");
+    }
+
+    /** Appends a text in quotes. */
+    public static void quote(StringBuilder out, String text) {
+        out.append('"');
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            switch (c) {
+                case '"' -> out.append("\\\"");
+                case '\\' -> out.append("\\\\");
+                case '\n' -> out.append("\\n");
+                case '\r' -> out.append("\\r");
+                case '\t' -> out.append("\\t");
+                default -> {
+                    if (c < ' ') {
+                        out.append("\\u00")
+                                .append(Character.forDigit(c >> 4, 16))
+                                .append(Character.forDigit(c & 15, 16));
+                    } else {
+                        out.append(c);
+                    }
+                }
+            }
+        }
+        out.append('"');
+    }
+}

@@ -1,0 +1,101 @@
+package dev.quoin.server.metrics;
+
+import dev.quoin.api.host.Label;
+import dev.quoin.api.host.Meters;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.Map;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+
+/** Meters on Prometheus' client library. Safe for use by any thread. */
+public final class PrometheusMeters implements Meters {
+    /** The most expensive histogram: it has many buckets for each method. */
+    private static final String EXTENSIVE = "grpc_server_handling_seconds";
+
+    static {
+        loadLibrary();
+    }
+
+    private final PrometheusRegistry registry = new PrometheusRegistry();
+    private final Collectors collectors = new Collectors(registry);
+    private final Exposition exposition = new Exposition(registry);
+    private final boolean extensive;
+
+    /**
+     * Creates the meters.
+     *
+     * @param extensive whether to keep the histogram that etcd keeps only with {@code --metrics=extensive}
+     */
+    public PrometheusMeters(boolean extensive) {
+        this.extensive = extensive;
+    }
+
+    /**
+     * Initializes the library with the platform class loader. The library searches the context class loader for a
+     * settings file that does not exist, and the node's loader would open every jar.
+     */
+    private static void loadLibrary() {
+        Thread thread = Thread.currentThread();
+        ClassLoader own = thread.getContextClassLoader();
+        thread.setContextClassLoader(ClassLoader.getPlatformClassLoader());
+        try {
+            CounterWithCallback.builder();
+        } finally {
+            thread.setContextClassLoader(own);
+        }
+    }
+
+    /** Runs a task before the first scrape. Use it to register metrics that would slow down startup. */
+    public void beforeFirstLook(Runnable task) {
+        exposition.beforeFirstLook(task);
+    }
+
+    /** Returns the renderer for all metrics. */
+    public Exposition exposition() {
+        return exposition;
+    }
+
+    /**
+     * Registers a counter whose set of series changes over time.
+     *
+     * @param label the label that distinguishes the series
+     * @param figures called on every scrape
+     */
+    public void changing(String name, String help, String label, Supplier<Map<String, Double>> figures) {
+        CounterWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames(label)
+                .callback(shown -> figures.get().forEach((value, figure) -> shown.call(figure, value)))
+                .register(registry);
+    }
+
+    @Override
+    public Counter counter(String name, String help, Label... labels) {
+        return collectors.counter(name, help, labels)::inc;
+    }
+
+    @Override
+    public void counter(String name, String help, DoubleSupplier value, Label... labels) {
+        collectors.counter(name, help, value, labels);
+    }
+
+    @Override
+    public Gauge gauge(String name, String help, Label... labels) {
+        return collectors.gauge(name, help, labels)::set;
+    }
+
+    @Override
+    public void gauge(String name, String help, DoubleSupplier value, Label... labels) {
+        collectors.gauge(name, help, value, labels);
+    }
+
+    @Override
+    public Histogram histogram(String name, String help, double[] bounds, Label... labels) {
+        if (!extensive && name.equals(EXTENSIVE)) {
+            return value -> {};
+        }
+        return collectors.histogram(name, help, bounds, labels)::observe;
+    }
+}

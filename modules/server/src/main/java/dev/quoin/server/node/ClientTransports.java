@@ -1,0 +1,206 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.transport.ApiHandler;
+import dev.quoin.api.transport.ApiMethod;
+import dev.quoin.api.transport.ClientTransport;
+import dev.quoin.api.transport.ClientTransportContext;
+import dev.quoin.api.transport.ClientTransportProvider;
+import dev.quoin.api.transport.Pages;
+import dev.quoin.api.transport.PagesProvider;
+import dev.quoin.core.node.CloseStack;
+import dev.quoin.net.client.ConnectionProtocolProvider;
+import dev.quoin.net.client.NetOptions;
+import dev.quoin.net.client.Port;
+import dev.quoin.net.client.SharedTransport;
+import dev.quoin.net.client.SharesPort;
+import dev.quoin.net.protocol.ConnectionProtocol;
+import dev.quoin.server.config.ListenUrls;
+import dev.quoin.server.config.Settings;
+import dev.quoin.server.plugin.PluginCalls;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the selected client transports. Those that can share ports use one listener, with ports for clients, for
+ * separate HTTP URLs if configured, and for metrics. Every other transport has its own listener.
+ */
+final class ClientTransports {
+    /** The ALPN name that identifies a protocol as HTTP, and thus able to serve pages. */
+    private static final String HTTP = "http/1.1";
+
+    /** The API of ports that serve pages alone. */
+    private static final ApiHandler NO_METHODS = new ApiHandler() {
+        @Override
+        public @Nullable ApiMethod method(String path) {
+            return null;
+        }
+
+        @Override
+        public Collection<ApiMethod> methods() {
+            return List.of();
+        }
+    };
+
+    private final Settings settings;
+    private final ListenUrls urls;
+    private final ClientTransportContext context;
+    private final List<ConnectionProtocolProvider> sharing;
+    private final List<ClientTransportProvider> alone;
+
+    ClientTransports(
+            Settings settings,
+            ListenUrls urls,
+            ClientTransportContext context,
+            List<ClientTransportProvider> providers) {
+        this.settings = settings;
+        this.urls = urls;
+        this.context = withPages(settings, urls.clientHttp(), context, providers);
+        sharing = providers.stream()
+                .filter(ConnectionProtocolProvider.class::isInstance)
+                .map(ConnectionProtocolProvider.class::cast)
+                .toList();
+        alone = providers.stream()
+                .filter(provider -> !(provider instanceof ConnectionProtocolProvider))
+                // Without HTTP, a pages-only provider stays in the list and fails when it is opened.
+                .filter(provider -> !(provider instanceof PagesProvider) || !speaksHttp())
+                .toList();
+    }
+
+    private boolean speaksHttp() {
+        return protocols(context).anyMatch(ClientTransports::isHttp);
+    }
+
+    /** Adds the pages of providers that have no listener. The node's own pages take precedence. */
+    private static ClientTransportContext withPages(
+            Settings settings,
+            List<URI> http,
+            ClientTransportContext context,
+            List<ClientTransportProvider> providers) {
+        ClientTransportContext offered = new ClientTransportContext(
+                http.isEmpty() ? context.listenUrls() : http,
+                context.handler(),
+                context.authenticator(),
+                context.limits(),
+                context.pages());
+        Pages pages = context.pages();
+        for (ClientTransportProvider provider : providers) {
+            if (provider instanceof PagesProvider more) {
+                pages = pages.or(PluginCalls.in(more, () -> more.pages(settings.of(more), offered)));
+            }
+        }
+        return new ClientTransportContext(
+                context.listenUrls(), context.handler(), context.authenticator(), context.limits(), pages);
+    }
+
+    /** A transport, and the URLs in the order of the addresses that it binds. */
+    record Serving(ClientTransport transport, List<Served> served) {}
+
+    /**
+     * A client URL.
+     *
+     * @param traffic the protocols served there, for the log
+     */
+    record Served(URI url, String traffic) {}
+
+    /**
+     * Opens the transports without starting them. Each is added to {@code opened}, so that it is closed even if a later
+     * one fails.
+     */
+    List<Serving> open(CloseStack opened) {
+        List<Serving> transports = new ArrayList<>();
+        for (ClientTransportProvider provider : alone) {
+            ClientTransport transport =
+                    opened.add(PluginCalls.in(provider, () -> provider.open(settings.of(provider), context)));
+            transports.add(new Serving(transport, served(context.listenUrls(), provider.name())));
+        }
+        List<Port> ports = ports();
+        if (!ports.isEmpty()) {
+            NetOptions net = NetOptions.of(settings.of(NetOptions.KEYS));
+            ClientTransport transport = opened.add(new SharedTransport(net, context.authenticator(), ports));
+            transports.add(new Serving(
+                    transport,
+                    ports.stream()
+                            .filter(port -> port.side() == Authenticator.Listener.CLIENT)
+                            .flatMap(port -> served(port.urls(), traffic(port)).stream())
+                            .toList()));
+        }
+        return transports;
+    }
+
+    private static List<Served> served(List<URI> urls, String traffic) {
+        return urls.stream().map(url -> new Served(url, traffic)).toList();
+    }
+
+    /** Returns etcd's name for the traffic on a port. */
+    private static String traffic(Port port) {
+        boolean http = port.protocols().stream().anyMatch(ClientTransports::isHttp);
+        boolean others = !port.protocols().stream().allMatch(ClientTransports::isHttp);
+        return http && others ? "grpc+http" : http ? "http" : "grpc";
+    }
+
+    private List<Port> ports() {
+        boolean split = !urls.clientHttp().isEmpty();
+        List<Port> ports = new ArrayList<>();
+        add(ports, context.listenUrls(), protocols(context).filter(protocol -> !split || !isHttp(protocol)));
+        if (split) {
+            requireHttp("listen-client-http-urls");
+            add(ports, urls.clientHttp(), protocols(context).filter(ClientTransports::isHttp));
+        }
+        if (!urls.metrics().isEmpty()) {
+            requireHttp("listen-metrics-urls");
+            Stream<ConnectionProtocol> pages = protocols(pagesOnly(probes())).filter(ClientTransports::isHttp);
+            ports.add(new Port(Authenticator.Listener.METRICS, urls.metrics(), pages.toList()));
+        }
+        return ports;
+    }
+
+    private static void add(List<Port> ports, List<URI> urls, Stream<ConnectionProtocol> spoken) {
+        List<ConnectionProtocol> protocols = spoken.toList();
+        if (!protocols.isEmpty()) {
+            ports.add(new Port(Authenticator.Listener.CLIENT, urls, protocols));
+        }
+    }
+
+    private Stream<ConnectionProtocol> protocols(ClientTransportContext offered) {
+        return sharing.stream()
+                .map(provider -> PluginCalls.in(provider, () -> provider.protocol(settings.of(provider), offered)));
+    }
+
+    private static boolean isHttp(ConnectionProtocol protocol) {
+        return protocol.applicationProtocols().contains(HTTP);
+    }
+
+    private void requireHttp(String key) {
+        if (protocols(context).noneMatch(ClientTransports::isHttp)) {
+            throw new ConfigException("--" + key + " needs a transport that speaks HTTP: add http to --transport");
+        }
+    }
+
+    /** Returns the pages that are served on the metrics URLs. */
+    private Pages probes() {
+        return path -> path.equals("/metrics")
+                        || path.equals("/health")
+                        || path.startsWith("/livez")
+                        || path.startsWith("/readyz")
+                        || path.startsWith("/debug/")
+                ? context.pages().page(path)
+                : null;
+    }
+
+    /** Serves the given pages over HTTP on the peer ports, if the transports support it. */
+    void shareWith(Object peers, Pages pages) {
+        if (peers instanceof SharesPort port) {
+            protocols(pagesOnly(pages)).filter(ClientTransports::isHttp).forEach(port::share);
+        }
+    }
+
+    private ClientTransportContext pagesOnly(Pages pages) {
+        return new ClientTransportContext(List.of(), NO_METHODS, context.authenticator(), context.limits(), pages);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.core.cluster.KnownCluster;
+import dev.quoin.core.cluster.MemberVersion;
+import dev.quoin.core.peer.MembersRpc;
+import dev.quoin.core.peer.VersionRpc;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Fetches cluster information from the other members. */
+final class ClusterLookup {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterLookup.class);
+
+    /** Timeout for a quick check of members that may already be running. */
+    private static final Duration GLANCE = Duration.ofSeconds(1);
+
+    /**
+     * Maximum attempts by a joining member while peers are slow. The first request also waits for the network libraries
+     * to load, and a restarted process would have to load them again. With the default timeout of 5 s, this allows
+     * about 2 minutes.
+     */
+    private static final int MOST_ATTEMPTS = 24;
+
+    /** Delay before a retry if all requests failed after earlier ones timed out. A busy member may drop connections. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final PeerTransport questions;
+    private final List<URI> urls;
+
+    ClusterLookup(PeerTransport questions, List<URI> urls) {
+        this.questions = questions;
+        this.urls = urls;
+    }
+
+    /** The result of sending one request to all peers concurrently. */
+    private record Round(@Nullable KnownCluster cluster, boolean someWereSlow) {}
+
+    /** Returns the first response that arrives within the short timeout, or null. */
+    @Nullable
+    KnownCluster glance() {
+        List<CompletableFuture<KnownCluster>> answers = ask().stream()
+                .map(answer -> answer.orTimeout(GLANCE.toNanos(), TimeUnit.NANOSECONDS))
+                .toList();
+        return await(answers, false).cluster;
+    }
+
+    /** Returns the first response, retrying after timeouts. Returns null if no peer is up or all attempts fail. */
+    @Nullable
+    KnownCluster patiently() {
+        boolean somebodyIsThere = false;
+        for (int attempt = 1; ; attempt++) {
+            Round round = await(ask(), true);
+            somebodyIsThere |= round.someWereSlow;
+            if (round.cluster != null || !somebodyIsThere || attempt == MOST_ATTEMPTS) {
+                return round.cluster;
+            }
+            if (!round.someWereSlow) {
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
+    }
+
+    /**
+     * Returns why a member with this API version cannot join, or null. Peers that do not respond promptly are skipped,
+     * because they may be down.
+     */
+    @Nullable
+    String misfit(String apiVersion) {
+        List<CompletableFuture<MemberVersion>> answers = urls.stream()
+                .map(url -> VersionRpc.ask(questions, url).orTimeout(GLANCE.toNanos(), TimeUnit.NANOSECONDS))
+                .toList();
+        for (CompletableFuture<MemberVersion> answer : answers) {
+            try {
+                String misfit = answer.join().misfit(apiVersion);
+                if (misfit != null) {
+                    return misfit;
+                }
+            } catch (CompletionException e) {
+                // The peer is down, or is a compatible Quoin version without this RPC.
+            }
+        }
+        return null;
+    }
+
+    private List<CompletableFuture<KnownCluster>> ask() {
+        return urls.stream().map(url -> MembersRpc.ask(questions, url)).toList();
+    }
+
+    private Round await(List<CompletableFuture<KnownCluster>> answers, boolean tell) {
+        boolean slow = false;
+        for (int i = 0; i < urls.size(); i++) {
+            try {
+                KnownCluster answer = answers.get(i).join();
+                if (!answer.members().isEmpty()) {
+                    return new Round(answer, false);
+                }
+            } catch (CompletionException e) {
+                slow |= e.getCause() instanceof ClusterException failure && failure.reason() == Reason.TIMEOUT;
+                if (tell) {
+                    LOG.atWarn()
+                            .addKeyValue("address", urls.get(i))
+                            .addKeyValue("error", String.valueOf(e.getCause()))
+                            .log("failed to get cluster response");
+                }
+            }
+        }
+        return new Round(null, slow);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.Provider;
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.server.config.ChangedConfig;
+import dev.quoin.server.config.EffectiveConfig;
+import dev.quoin.server.config.Help;
+import dev.quoin.server.config.HelpWanted;
+import dev.quoin.server.config.MemoryBudget;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.Settings;
+import dev.quoin.server.config.TracingKeys;
+import dev.quoin.server.config.UsageException;
+import dev.quoin.server.plugin.PluginCatalog;
+import dev.quoin.server.plugin.PluginFolders;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Implements {@code quoin config}: prints or checks the configuration of a node with the same arguments. */
+public final class ConfigCommand {
+    private static final String CHECK = "--check";
+    private static final String YAML = "--yaml";
+    private static final String CHANGED = "--changed";
+    private static final Set<String> FORMS = Set.of(CHECK, YAML, CHANGED);
+
+    private ConfigCommand() {}
+
+    /**
+     * Runs with the arguments after {@code config}: flags of a node, and optionally {@code --check}, {@code --yaml} or
+     * {@code --changed}.
+     */
+    public static void run(
+            List<String> arguments, Map<String, String> variables, PluginCatalog plugins, PrintStream out) {
+        List<String> flags =
+                arguments.stream().filter(argument -> !FORMS.contains(argument)).toList();
+        Settings settings = StartSettings.read(flags, variables, plugins);
+        if (settings.help() != HelpWanted.NONE) {
+            out.print(Help.CONFIG);
+            return;
+        }
+        if (arguments.contains(CHECK) && arguments.contains(CHANGED)) {
+            throw new UsageException(CHECK + " and " + CHANGED + " exclude each other");
+        }
+        try {
+            NodeOptions options = NodeOptions.of(settings.node());
+            Providers providers = Providers.choose(
+                    options.plugins(), TracingKeys.provider(settings.node()), settings.chosenByFlag(), plugins);
+            // Plugins loaded just now may have keys that the first pass did not know.
+            Settings complete = StartSettings.read(flags, variables, plugins);
+            providers.requireTaken(complete);
+            providers.all().forEach(complete::of);
+            MemoryBudget.ofLauncher().check(complete.node());
+            PluginFolders.requireSeen(complete.node());
+            if (arguments.contains(CHECK)) {
+                new StartCheck(options, complete, providers).run();
+                out.println("a node can be configured like this");
+            } else {
+                show(options, complete, providers.all(), arguments, out);
+            }
+        } catch (ConfigException | UsageException e) {
+            throw settings.named(e);
+        }
+    }
+
+    private static void show(
+            NodeOptions options, Settings settings, List<Provider> chosen, List<String> forms, PrintStream out) {
+        boolean yaml = forms.contains(YAML);
+        if (forms.contains(CHANGED)) {
+            out.print(yaml ? ChangedConfig.yaml(settings, chosen) : ChangedConfig.table(settings, chosen));
+        } else if (yaml) {
+            out.print(EffectiveConfig.yaml(settings, chosen));
+        } else {
+            MemoryBudget budget = MemoryBudget.ofLauncher();
+            out.print(EffectiveConfig.table(settings, chosen, derived(options, budget)));
+            out.print(budget.table());
+        }
+    }
+
+    /** Returns the defaults that are computed from other keys. */
+    private static Map<String, String> derived(NodeOptions options, MemoryBudget budget) {
+        return Map.of(
+                "memory",
+                budget.text(),
+                "data-dir",
+                options.identity().dataDir().toString(),
+                "initial-cluster",
+                options.joining().cluster().toString());
+    }
+}

@@ -1,0 +1,160 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.Provider;
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.storage.StorageException;
+import dev.quoin.api.transport.ApiHandler;
+import dev.quoin.api.transport.TransportException;
+import dev.quoin.server.config.MemoryBudget;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.Settings;
+import dev.quoin.server.config.TracingKeys;
+import dev.quoin.server.config.UsageException;
+import dev.quoin.server.plugin.PluginCatalog;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * A node embedded in another program. It handles no signals, does not configure logging, reads no environment variables
+ * and never exits the process.
+ */
+public final class EmbeddedNode implements AutoCloseable {
+    /** Flags without effect, because the host program configures logging. */
+    private static final List<String> IDLE = List.of("log-level", "log-format", "log-outputs", "enable-log-rotation");
+
+    private final NodeAssembly assembly;
+
+    private EmbeddedNode(NodeAssembly assembly) {
+        this.assembly = assembly;
+    }
+
+    /**
+     * Starts a node. On return it participates in its cluster but does not serve clients yet.
+     *
+     * @param flags command-line flags
+     * @param loader finds the plugins on the program's path
+     * @param given additional providers
+     * @param defaults the default plugins, by key
+     * @throws ConfigException with a one-line message, if the node cannot start
+     */
+    public static EmbeddedNode start(
+            List<String> flags,
+            ClassLoader loader,
+            List<? extends Provider> given,
+            Map<String, String> defaults,
+            Embedding around) {
+        return inOneLine(() -> {
+            PluginCatalog plugins = PluginCatalog.ofProgram(loader, given, defaults);
+            Settings settings = StartSettings.read(flags, Map.of(), plugins);
+            try {
+                return new EmbeddedNode(start(settings, plugins, around));
+            } catch (ConfigException | StorageException | ClusterException | TransportException e) {
+                requireNativeAccess(e);
+                throw e;
+            } catch (LinkageError | RuntimeException e) {
+                requireNativeAccess(e);
+                ConfigException fault = plugins.fault(e);
+                if (fault != null) {
+                    throw fault;
+                }
+                throw e;
+            }
+        });
+    }
+
+    /** Java throws IllegalCallerException only if it is configured to deny native access; otherwise it warns. */
+    private static void requireNativeAccess(Throwable thrown) {
+        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+            if (cause instanceof IllegalCallerException) {
+                throw new ConfigException("java refuses native code (" + cause.getMessage()
+                        + "): start it with --enable-native-access=ALL-UNNAMED, or with the names of the modules that"
+                        + " use it where they are on the module path");
+            }
+        }
+    }
+
+    private static NodeAssembly start(Settings settings, PluginCatalog plugins, Embedding around) {
+        ConfigValues values = settings.node();
+        NodeOptions options = NodeOptions.of(values);
+        if (options.joining().source() != null) {
+            throw new ConfigException("a node in another program finds its cluster by --initial-cluster alone");
+        }
+        MemoryBudget.ofLauncher().check(values);
+        Providers providers =
+                Providers.choose(options.plugins(), TracingKeys.provider(values), settings.chosenByFlag(), plugins);
+        providers.requireTaken(settings);
+        StartLog.write(settings, options);
+        IDLE.stream()
+                .filter(values::isGiven)
+                .forEach(name -> StartLog.withoutEffect(name, "the program that the node runs in sets up logging"));
+        return NodeAssembly.start(options, settings, providers, around);
+    }
+
+    private static <T> T inOneLine(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (UsageException | StorageException | ClusterException | TransportException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Waits until the node is ready, then listens for clients.
+     *
+     * @return the bound addresses, in the order of {@code --listen-client-urls}
+     * @throws ConfigException with a one-line message, if no leader is found in time, the cluster rejects this member,
+     *     or binding fails
+     */
+    public List<InetSocketAddress> serve(Duration patience) {
+        CompletableFuture<Boolean> ready = new CompletableFuture<>();
+        assembly.whenReady(() -> ready.complete(true));
+        assembly.whenStranger(() -> ready.completeExceptionally(MemberBootstrap.stranger(assembly.memberId())));
+        assembly.whenRemoved(() -> ready.completeExceptionally(
+                new ConfigException("the member has been permanently removed from the cluster")));
+        try {
+            if (!ready.completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
+                    .join()) {
+                throw new ConfigException("the member found no leader within " + patience.toSeconds()
+                        + " s: a majority of the cluster's members must run and reach each other");
+            }
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof ConfigException refused ? refused : e;
+        }
+        return inOneLine(assembly::serve);
+    }
+
+    /** Returns the id by which the cluster knows this member. */
+    public long memberId() {
+        return assembly.memberId();
+    }
+
+    /** Returns the log and the cluster as this member knows them. */
+    public ConsensusStatus consensus() {
+        return assembly.node().consensus();
+    }
+
+    /** Returns the methods that it serves, for calls without a network. */
+    public ApiHandler api() {
+        return assembly.node().api();
+    }
+
+    /** Transfers leadership, gives in-flight calls a short grace period, and stops. */
+    @Override
+    public void close() {
+        assembly.close();
+    }
+
+    /** Stops immediately. Clients lose their connections, and the other members must detect the failure. */
+    public void abort() {
+        assembly.abort();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.host.KnobSettings;
+import dev.quoin.core.node.Node;
+import dev.quoin.net.loop.EventLoops;
+import dev.quoin.server.host.ThreadHost;
+import dev.quoin.server.host.Tuning;
+import dev.quoin.server.log.Logging;
+import java.util.Locale;
+import java.util.zip.CRC32C;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads libraries on background threads while the main thread reads the configuration. Two threads that initialize one
+ * library concurrently can deadlock in class initialization. Each library is therefore loaded by one thread, and the
+ * main thread waits for that thread before using the library.
+ */
+public enum LibraryPreload {
+    /** The time zone for log lines, protobuf, random numbers and checksums. */
+    BASICS(() -> {
+        Logging.prepare();
+        Node.prepare();
+        ThreadHost.prepare();
+        new CRC32C().update(0);
+    }),
+
+    /** Netty with its native part. */
+    NETWORK(EventLoops::prepare);
+
+    private final Thread thread;
+
+    LibraryPreload(Runnable load) {
+        thread = Thread.ofPlatform()
+                .name("head-start-" + name().toLowerCase(Locale.ROOT))
+                .daemon()
+                .unstarted(load);
+    }
+
+    /** Starts all preloading. Call this once, before anything else. */
+    public static void begin() {
+        if (!Tuning.of(KnobSettings.ofProcess()).preloadLibraries()) {
+            return;
+        }
+        // Initialize SLF4J first. It would buffer one thread's messages while another looks for the provider.
+        LoggerFactory.getILoggerFactory();
+        for (LibraryPreload part : values()) {
+            part.thread.start();
+        }
+    }
+
+    /** Waits for loading to finish. Returns immediately if it was not started. */
+    void await() {
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

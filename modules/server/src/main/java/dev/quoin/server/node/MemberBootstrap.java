@@ -1,0 +1,123 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.consensus.Bootstrap;
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.cluster.KnownCluster;
+import dev.quoin.core.cluster.KnownMember;
+import dev.quoin.server.config.NodeOptions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Bootstraps a member without data by founding or joining a cluster. The rules and messages are etcd's. */
+final class MemberBootstrap implements Supplier<BootstrapPlan> {
+    private final NodeOptions options;
+    private final FoundingMembers founders;
+    private final Supplier<PeerTransport> transport;
+
+    /**
+     * Prepares the bootstrap.
+     *
+     * @param transport supplies a transport that is used only for peer RPCs; this class closes it
+     */
+    MemberBootstrap(NodeOptions options, FoundingMembers founders, Supplier<PeerTransport> transport) {
+        this.options = options;
+        this.founders = founders;
+        this.transport = transport;
+    }
+
+    @Override
+    public BootstrapPlan get() {
+        options.checkBootstrap();
+        return options.joining().existing() ? join() : found();
+    }
+
+    private BootstrapPlan found() {
+        MemberIdentity identity = founders.identity(options.identity().name());
+        KnownCluster there = options.joining().cluster().members().size() > 1 ? lookUp(ClusterLookup::glance) : null;
+        if (there != null) {
+            there.members().stream()
+                    .filter(member -> member.id() == identity.memberId() && member.hasStarted())
+                    .findFirst()
+                    .ifPresent(member -> {
+                        throw stranger(member.id());
+                    });
+        }
+        return BootstrapPlan.founder(identity, founders);
+    }
+
+    private BootstrapPlan join() {
+        KnownCluster there = lookUp(lookup -> {
+            KnownCluster found = lookup.patiently();
+            String misfit = found == null ? null : lookup.misfit(NodeConfigs.API_VERSION);
+            if (misfit != null) {
+                throw new ConfigException("incompatible with current running cluster: " + misfit);
+            }
+            return found;
+        });
+        if (there == null) {
+            throw new ConfigException(
+                    "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given"
+                            + " URLs");
+        }
+        List<KnownMember> members = there.members();
+        Map<String, List<String>> listed = options.joining().cluster().texts();
+        if (members.size() != listed.size()) {
+            throw mismatch(members, "member count is unequal");
+        }
+        for (KnownMember member : members) {
+            if (listed.values().stream().noneMatch(urls -> isAt(member, urls))) {
+                throw mismatch(
+                        members,
+                        "PeerURLs: no match found for existing member (" + Long.toHexString(member.id()) + ", "
+                                + member.peerUrls() + ")");
+            }
+        }
+        List<String> own = listed.getOrDefault(options.identity().name(), List.of());
+        KnownMember self = members.stream()
+                .filter(member -> isAt(member, own))
+                .findFirst()
+                .orElseThrow(() -> mismatch(members, "no existing member has the URLs " + own));
+        if (self.hasStarted()) {
+            throw stranger(self.id());
+        }
+        MemberIdentity identity = new MemberIdentity(there.id(), self.id());
+        return new BootstrapPlan(identity, new Bootstrap(List.of()), members);
+    }
+
+    /**
+     * Returns the error for a lost data directory. A member must not continue without its votes and acknowledged
+     * entries.
+     */
+    static ConfigException stranger(long member) {
+        return new ConfigException("member " + Long.toHexString(member)
+                + " has already been bootstrapped, with another data directory: remove the member and add it again");
+    }
+
+    private static boolean isAt(KnownMember member, List<String> urls) {
+        return new HashSet<>(member.peerUrls()).equals(new HashSet<>(urls));
+    }
+
+    private static ConfigException mismatch(List<KnownMember> members, String why) {
+        String shown = String.join(
+                ", ",
+                members.stream()
+                        .map(member -> Long.toHexString(member.id()) + "=" + member.peerUrls())
+                        .toList());
+        return new ConfigException("error validating peerURLs {" + shown + "}: " + why);
+    }
+
+    private @Nullable KnownCluster lookUp(Function<ClusterLookup, @Nullable KnownCluster> how) {
+        try (PeerTransport questions = transport.get()) {
+            return how.apply(new ClusterLookup(
+                    questions,
+                    options.joining().cluster().urlsOfOthers(options.identity().name())));
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.data.Folders;
+import dev.quoin.server.data.Guard;
+import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.data.Reserve;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A data directory that is verified to match the configured backend and engine.
+ *
+ * @param plan the member's bootstrap plan
+ * @param log the log directory
+ * @param life the data directory ID
+ */
+record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long life) implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberHome.class);
+
+    /**
+     * Opens the data directory.
+     *
+     * @param bootstrap called if the member has no data
+     */
+    static MemberHome open(NodeOptions options, FoundingMembers founders, Supplier<BootstrapPlan> bootstrap) {
+        DataDirectory directory = DataDirectory.open(options.identity().dataDir());
+        try {
+            return open(options, founders, bootstrap, directory);
+        } catch (RuntimeException e) {
+            directory.close();
+            throw e;
+        }
+    }
+
+    private static MemberHome open(
+            NodeOptions options, FoundingMembers founders, Supplier<BootstrapPlan> bootstrap, DataDirectory directory) {
+        Optional<MemberFile> found = directory.identity();
+        LOG.atInfo()
+                .addKeyValue("data-dir", options.identity().dataDir())
+                .addKeyValue("dir-type", found.isPresent() ? "member" : "empty")
+                .log(found.isPresent() ? "server has already been initialized" : "initialize and start server");
+        BootstrapPlan plan = found.map(known -> BootstrapPlan.again(known.identity(), options, founders))
+                .orElseGet(bootstrap);
+        MemberFile member = found.orElseGet(() -> MemberFile.create(
+                plan.identity(), options.plugins().backend(), options.plugins().consensus()));
+        requireSame(options, member);
+        Path log = log(options, directory);
+        if (found.isEmpty()) {
+            directory.record(member);
+        }
+        Guard.place(log);
+        return new MemberHome(directory, plan, log, member.life());
+    }
+
+    /**
+     * Checks the directory against the configuration.
+     *
+     * @throws ConfigException if another backend or engine wrote the data
+     */
+    static void requireSame(NodeOptions options, MemberFile member) {
+        requireSame(options, "backend", member.backend(), options.plugins().backend());
+        requireSame(options, "consensus", member.consensus(), options.plugins().consensus());
+    }
+
+    private static void requireSame(NodeOptions options, String what, String wrote, String chosen) {
+        if (!wrote.equals(chosen)) {
+            throw new ConfigException("data directory " + options.identity().dataDir() + " was written with --" + what
+                    + "=" + wrote + ", not "
+                    + chosen + ": start it with --" + what + "=" + wrote
+                    + ", or move the data with quoin utl migrate");
+        }
+    }
+
+    private static Path log(NodeOptions options, DataDirectory directory) {
+        if (options.identity().walDir() == null) {
+            Guard.requireNotEtcds("log folder", directory.log());
+            return directory.log();
+        }
+        try {
+            Path log = Folders.create(options.identity().walDir());
+            Guard.requireNotEtcds("--wal-dir", log);
+            return log;
+        } catch (IOException e) {
+            throw Folders.cannotAccess("--wal-dir", options.identity().walDir(), e);
+        }
+    }
+
+    /** Returns the reserved disk space, releasing part of it if a volume is already full. */
+    Reserve reserve() {
+        Path member = directory.member();
+        Reserve reserve = log.startsWith(member) ? new Reserve(member) : new Reserve(member, log);
+        reserve.beforeStart();
+        return reserve;
+    }
+
+    @Override
+    public void close() {
+        directory.close();
+    }
+}

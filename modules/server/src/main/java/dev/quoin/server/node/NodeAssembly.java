@@ -1,0 +1,371 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.auth.AuthContext;
+import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.consensus.ConsensusContext;
+import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.ConsensusProvider;
+import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.host.Host;
+import dev.quoin.api.host.KnobSettings;
+import dev.quoin.api.log.SharedLog;
+import dev.quoin.api.log.SharedLogContext;
+import dev.quoin.api.log.SharedLogProvider;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.api.peer.PeerTransportContext;
+import dev.quoin.api.peer.PeerTransportProvider;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.trace.Tracing;
+import dev.quoin.api.trace.TracingProvider;
+import dev.quoin.api.transport.ClientTransportContext;
+import dev.quoin.api.transport.ListenUrl;
+import dev.quoin.api.transport.PageHandler;
+import dev.quoin.api.transport.Pages;
+import dev.quoin.core.audit.AuditHook;
+import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.node.CloseStack;
+import dev.quoin.core.node.Node;
+import dev.quoin.core.node.NodeEnvironment;
+import dev.quoin.core.peer.PeerHub;
+import dev.quoin.server.audit.AuditLog;
+import dev.quoin.server.auth.Authenticators;
+import dev.quoin.server.config.AuditOptions;
+import dev.quoin.server.config.EncryptionKeys;
+import dev.quoin.server.config.ListenUrls;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.ObservingOptions;
+import dev.quoin.server.config.Settings;
+import dev.quoin.server.data.Reserve;
+import dev.quoin.server.data.StoreHome;
+import dev.quoin.server.data.StoreOpener;
+import dev.quoin.server.debug.DebugPages;
+import dev.quoin.server.host.FileDisk;
+import dev.quoin.server.host.MemoryTrimmer;
+import dev.quoin.server.host.ThreadHost;
+import dev.quoin.server.host.Tuning;
+import dev.quoin.server.metrics.MetricsPage;
+import dev.quoin.server.metrics.ProcessFigures;
+import dev.quoin.server.metrics.PrometheusMeters;
+import dev.quoin.server.plugin.PluginCalls;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Assembles a node from the selected providers. Closing it stops all components. */
+final class NodeAssembly implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeAssembly.class);
+
+    /** Grace period for in-flight calls at shutdown, which should complete within 1.5 s. */
+    private static final Duration STOP_GRACE = Duration.ofMillis(300);
+
+    /** Timeout for the leadership transfer. A healthy cluster needs a few milliseconds. */
+    private static final long HAND_OVER_MILLIS = 500;
+
+    private static final int METRICS_INBOX = 16;
+
+    private final NodeOptions options;
+    private final Settings settings;
+    private final Providers providers;
+    private final Embedding around;
+    private final FileDisk disk;
+    private final ThreadHost host;
+    /** The host that components see, possibly wrapped by the embedding program. */
+    private final Host seen;
+
+    private final ObservingOptions observing;
+    private final CloseStack opened = new CloseStack();
+    private final AuditHook audit;
+    private final @Nullable Tracing tracing;
+    private final Authenticator authenticator;
+    private final long memberId;
+    private final Node node;
+    private final Pages pages;
+    private final List<ClientTransports.Serving> transports;
+
+    private NodeAssembly(NodeOptions options, Settings settings, Providers providers, Embedding around) {
+        this.around = around;
+        this.options = options;
+        this.settings = settings;
+        this.providers = providers;
+        observing = ObservingOptions.of(settings.node());
+        disk = new FileDisk(!options.durability().unsafeNoFsync(), EncryptionKeys.read(settings.node()));
+        host = new ThreadHost(new PrometheusMeters(observing.extensive()), around.disk(disk), code -> around.failed());
+        seen = around.host(host);
+        host.blame(providers.catalog()::misfit);
+        ProcessFigures.show(host.meters());
+        Tuning tuning = Tuning.of(host.knobs());
+        try {
+            audit = audit();
+            tracing = tracing();
+            authenticator = opened.add(authenticator());
+            requireTls(options.urls(), authenticator);
+            LibraryPreload.BASICS.await();
+            MemberHome home = opened.add(memberHome());
+            memberId = home.plan().identity().memberId();
+            StoreHome store = store(home);
+            PeerTransport peers = opened.add(peers(home.plan().identity()));
+            node = opened.add(node(home, store, peers));
+            pages = pages();
+            ServerMetrics.prefixes(host.meters(), node.calls().prefixes());
+            host.meters().beforeFirstLook(node.calls()::show);
+            ServerMetrics.features(host.meters(), settings.node());
+            ClientTransports clients =
+                    new ClientTransports(settings, options.urls(), clientContext(), providers.transports());
+            clients.shareWith(peers, node.peerPages());
+            transports = clients.open(opened);
+            if (around instanceof OwnProcess && tuning.trimMemory()) {
+                opened.add(MemoryTrimmer.watch(host));
+            }
+        } catch (RuntimeException | Error e) {
+            opened.close();
+            throw e;
+        }
+    }
+
+    /** Assembles and starts a node. It participates in its cluster but does not serve clients yet. */
+    static NodeAssembly start(NodeOptions options, Settings settings, Providers providers) {
+        return start(options, settings, providers, new OwnProcess());
+    }
+
+    /** Assembles and starts a node in the given embedding. */
+    static NodeAssembly start(NodeOptions options, Settings settings, Providers providers, Embedding around) {
+        NodeAssembly assembly = new NodeAssembly(options, settings, providers, around);
+        try {
+            assembly.requireSound();
+            assembly.node.start();
+            if (around instanceof OwnProcess) {
+                // Check only now, because engines read their knobs as they start.
+                KnobSettings.ofProcess().requireAllAsked();
+            }
+        } catch (RuntimeException e) {
+            assembly.opened.close();
+            throw e;
+        }
+        return assembly;
+    }
+
+    /**
+     * Runs the initial corruption check.
+     *
+     * @throws ClusterException if this member's data differs from that of its peers
+     */
+    private void requireSound() {
+        CompletableFuture<@Nullable String> checked = new CompletableFuture<>();
+        node.check(checked::complete);
+        String wrong = checked.join();
+        if (wrong != null) {
+            throw new ClusterException(ClusterException.Reason.CORRUPT, wrong);
+        }
+    }
+
+    private AuditHook audit() {
+        AuditOptions wanted = AuditOptions.of(settings.node());
+        return wanted == null ? AuditHook.NONE : opened.add(AuditLog.open(host, wanted));
+    }
+
+    private @Nullable Tracing tracing() {
+        TracingProvider provider = providers.tracing();
+        return provider == null
+                ? null
+                : opened.add(PluginCalls.in(
+                        provider, () -> provider.open(settings.of(provider), PluginCalls.host(provider, seen))));
+    }
+
+    private Authenticator authenticator() {
+        AuthContext context = new AuthContext(
+                seen,
+                options.identity().dataDir(),
+                options.urls().listenClient(),
+                options.urls().listenPeer());
+        return Authenticators.open(providers.auth(), settings::of, context);
+    }
+
+    /**
+     * Checks the TLS configuration.
+     *
+     * @throws ConfigException if a TLS URL has no certificate
+     */
+    static void requireTls(ListenUrls urls, Authenticator authenticator) {
+        requireTls(urls.listenPeer(), authenticator, Authenticator.Listener.PEER, "peer");
+        requireTls(urls.listenClient(), authenticator, Authenticator.Listener.CLIENT, "client");
+        requireTls(urls.clientHttp(), authenticator, Authenticator.Listener.CLIENT, "client");
+        requireTls(urls.metrics(), authenticator, Authenticator.Listener.METRICS, "metrics");
+    }
+
+    private static void requireTls(
+            List<URI> urls, Authenticator authenticator, Authenticator.Listener side, String name) {
+        for (URI url : urls) {
+            if (ListenUrl.isTls(url) && authenticator.tls(side).isEmpty()) {
+                throw new ConfigException(
+                        "TLS key/cert must be provided for " + name + " url " + url + " with HTTPS scheme");
+            }
+        }
+    }
+
+    private MemberHome memberHome() {
+        FoundingMembers founders = new FoundingMembers(
+                options.joining().cluster().texts(), options.joining().cluster().token());
+        MemberBootstrap bootstrap = new MemberBootstrap(options, founders, () -> peers(new MemberIdentity(0, 0)));
+        return MemberHome.open(options, founders, bootstrap);
+    }
+
+    private StoreHome store(MemberHome home) {
+        StoreOpener opener = new StoreOpener(
+                providers.backend(),
+                settings.of(providers.backend()),
+                host.disk().sealing(),
+                home.plan().identity());
+        Reserve reserve = home.reserve();
+        disk.whenFull(reserve::give);
+        return new StoreHome(home.directory().store(), folder -> openBackend(opener, folder), opener::fits, reserve);
+    }
+
+    private Node node(MemberHome home, StoreHome store, PeerTransport peers) {
+        BootstrapPlan plan = home.plan();
+        PeerHub hub = new PeerHub(around.peers(peers));
+        return new Node(
+                NodeConfigs.node(options, observing, plan.identity(), home.life()),
+                new NodeEnvironment(seen, store, hub, plan.known(), audit, tracing),
+                machine -> engine(home, hub, machine));
+    }
+
+    private StorageBackend openBackend(StoreOpener opener, Path folder) {
+        StorageBackend backend = opener.open(folder);
+        LOG.atInfo().addKeyValue("backend", providers.backend().name()).log("opened backend");
+        return backend;
+    }
+
+    private ConsensusNode engine(MemberHome home, PeerHub peers, StateMachine machine) {
+        BootstrapPlan plan = home.plan();
+        ConsensusProvider provider = providers.consensus();
+        ConsensusContext context = new ConsensusContext(
+                PluginCalls.host(provider, seen), home.log(), plan.identity(), plan.bootstrap(), machine, peers);
+        SharedLogProvider keeper = providers.log();
+        if (keeper == null) {
+            return PluginCalls.in(provider, () -> provider.open(settings.of(provider), context));
+        }
+        SharedLogContext around = new SharedLogContext(PluginCalls.host(keeper, seen), plan.identity());
+        SharedLog log = PluginCalls.in(keeper, () -> keeper.open(settings.of(keeper), around));
+        try {
+            return PluginCalls.in(provider, () -> provider.open(settings.of(provider), context, log));
+        } catch (RuntimeException | Error e) {
+            log.close();
+            throw e;
+        }
+    }
+
+    private PeerTransport peers(MemberIdentity identity) {
+        LibraryPreload.NETWORK.await();
+        PeerTransportProvider provider = providers.peers();
+        PeerTransportContext context = new PeerTransportContext(
+                PluginCalls.host(provider, seen),
+                identity,
+                options.urls().listenPeer(),
+                options.urls().advertisePeer(),
+                authenticator,
+                NodeConfigs.transport(options).maxMessageBytes());
+        return PluginCalls.in(provider, () -> provider.open(settings.of(provider), context));
+    }
+
+    private ClientTransportContext clientContext() {
+        return new ClientTransportContext(
+                options.urls().listenClient(),
+                around.api(node.api()),
+                authenticator,
+                NodeConfigs.transport(options),
+                pages);
+    }
+
+    private Pages pages() {
+        PageHandler metrics = new MetricsPage(
+                host.meters().exposition(), opened.add(host.startAgent("metrics", METRICS_INBOX, () -> {})));
+        Pages debug = new DebugPages(
+                node::consensus,
+                node.memberId(),
+                opened.add(host.startAgent("debug", METRICS_INBOX, () -> {})),
+                observing.debugging());
+        return node.pages().or(path -> path.equals("/metrics") ? metrics : null).or(debug);
+    }
+
+    /** Runs a task, which must not block, once the node can serve. */
+    void whenReady(Runnable task) {
+        node.whenReady(task);
+    }
+
+    /** Runs a task once this member has learnt that it was removed from its cluster. */
+    void whenRemoved(Runnable task) {
+        node.whenRemoved(task);
+    }
+
+    long memberId() {
+        return memberId;
+    }
+
+    Node node() {
+        return node;
+    }
+
+    /** Runs a task once this member has learnt that its cluster knows it with another data directory. */
+    void whenStranger(Runnable task) {
+        node.whenStranger(task);
+    }
+
+    /** Listens for clients and returns the bound addresses. */
+    List<InetSocketAddress> serve() {
+        List<InetSocketAddress> all = new ArrayList<>();
+        for (ClientTransports.Serving serving : transports) {
+            List<InetSocketAddress> bound = serving.transport().start();
+            all.addAll(bound);
+            LOG.info("ready to serve client requests");
+            for (int i = 0; i < serving.served().size(); i++) {
+                serving(serving.served().get(i), bound.get(i));
+            }
+        }
+        return all;
+    }
+
+    private static void serving(ClientTransports.Served served, InetSocketAddress address) {
+        String shown = address.getAddress() == null
+                ? served.url().toString()
+                : address.getAddress().getHostAddress() + ":" + address.getPort();
+        LOG.atInfo()
+                .addKeyValue("traffic", served.traffic())
+                .addKeyValue("address", shown)
+                .log(
+                        ListenUrl.isTls(served.url())
+                                ? "serving client traffic securely"
+                                : "serving client traffic insecurely; this is strongly discouraged!");
+    }
+
+    /** Transfers leadership, with a timeout, so that the other members need not wait for an election. */
+    private void handOver() {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        node.handOver(() -> over.complete(null));
+        over.completeOnTimeout(null, HAND_OVER_MILLIS, TimeUnit.MILLISECONDS).join();
+    }
+
+    @Override
+    public void close() {
+        disk.close();
+        handOver();
+        transports.forEach(serving -> serving.transport().stop(STOP_GRACE));
+        opened.close();
+    }
+
+    /** Stops without notifying clients or peers, as much like a crash as a running process allows. */
+    void abort() {
+        transports.forEach(serving -> serving.transport().close());
+        opened.close();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.api.transport.TransportLimits;
+import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.lease.LeaseOptions;
+import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.core.node.FeatureOptions;
+import dev.quoin.core.node.NodeConfig;
+import dev.quoin.core.server.RequestOptions;
+import dev.quoin.core.upkeep.StoreOptions;
+import dev.quoin.core.watch.WatchOptions;
+import dev.quoin.server.config.MemoryBudget;
+import dev.quoin.server.config.NodeLimits;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.ObservingOptions;
+import java.net.URI;
+import java.time.Duration;
+
+/** Converts the operator's settings into options for the core and the transports. Derived values follow etcd. */
+final class NodeConfigs {
+    /** The etcd version whose API is served. */
+    static final String API_VERSION = "3.7.1";
+
+    /** The bytes that a message may have in addition to its request. */
+    private static final int MESSAGE_OVERHEAD = 512 * 1024;
+
+    private static final Duration BASE_TIMEOUT = Duration.ofSeconds(5);
+    private static final int MIN_READERS = 2;
+    private static final int MAX_READERS = 8;
+
+    private NodeConfigs() {}
+
+    static NodeConfig node(NodeOptions options, ObservingOptions observing, MemberIdentity identity, long life) {
+        NodeLimits limits = options.limits();
+        MemberInfo member = new MemberInfo(
+                identity,
+                options.identity().name(),
+                options.urls().advertiseClient().stream().map(URI::toString).toList(),
+                API_VERSION,
+                life);
+        MemoryBudget budget = MemoryBudget.ofLauncher();
+        FeatureOptions features = new FeatureOptions(
+                new RequestOptions(
+                        BASE_TIMEOUT
+                                .plus(options.timing().election())
+                                .plus(options.timing().election()),
+                        limits.maxRequestBytes(),
+                        limits.maxTxnOps(),
+                        Math.clamp(Runtime.getRuntime().availableProcessors(), MIN_READERS, MAX_READERS),
+                        budget.ofHeap(4, RequestOptions.DEFAULT.heapBytes())),
+                new LeaseOptions(minLeaseTtl(options), limits.fastLeaseKeepAlive(), limits.priorityRequest()),
+                new WatchOptions(limits.watchProgressInterval(), budget.ofHeap(5, WatchOptions.DEFAULT.heapBytes())),
+                new StoreOptions(
+                        limits.quotaBytes(),
+                        options.durability().snapshotCount(),
+                        options.durability().syncBytes(),
+                        StoreOptions.DEFAULT.syncInterval(),
+                        StoreOptions.DEFAULT.syncPause()),
+                new ClusterOptions(
+                        options.reconfiguration().maxLearners(),
+                        options.reconfiguration().strict(),
+                        options.timing().election()),
+                options.corruption(),
+                options.compaction(),
+                options.auth(),
+                observing.metering());
+        return new NodeConfig(member, features);
+    }
+
+    /** One and a half election timeouts, in whole ticks: a lease must outlive an election. */
+    private static Duration minLeaseTtl(NodeOptions options) {
+        // Duration's multiplication and division use BigDecimal, which adds 10 ms to startup.
+        long electionTicks = options.timing().election().toNanos()
+                / options.timing().heartbeat().toNanos();
+        return Duration.ofNanos(Math.multiplyExact(options.timing().heartbeat().toNanos(), 3 * electionTicks / 2));
+    }
+
+    static TransportLimits transport(NodeOptions options) {
+        NodeLimits limits = options.limits();
+        return new TransportLimits(
+                limits.maxRequestBytes() + MESSAGE_OVERHEAD,
+                limits.maxConcurrentStreams(),
+                limits.keepAliveMinTime(),
+                limits.keepAliveInterval(),
+                limits.keepAliveTimeout());
+    }
+}

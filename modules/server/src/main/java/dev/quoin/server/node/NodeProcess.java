@@ -1,0 +1,146 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.storage.StorageException;
+import dev.quoin.api.transport.TransportException;
+import dev.quoin.server.config.ClusterSource;
+import dev.quoin.server.config.MemoryBudget;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.Settings;
+import dev.quoin.server.config.TracingKeys;
+import dev.quoin.server.config.UsageException;
+import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.discovery.RegistryDiscovery;
+import dev.quoin.server.discovery.SrvDiscovery;
+import dev.quoin.server.log.Logging;
+import dev.quoin.server.plugin.PluginCatalog;
+import dev.quoin.server.plugin.PluginFolders;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a standalone node from startup to process exit. */
+public final class NodeProcess {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
+
+    /** Set by the launcher if the JVM writes a file at its exit, as it does when it records for an AOT cache. */
+    private static final boolean ORDERLY_EXIT = Boolean.getBoolean("quoin.orderly-exit");
+
+    private static final long REMOVED_GRACE_SECONDS = 1;
+
+    private NodeProcess() {}
+
+    /**
+     * Runs a node until the process receives a stop signal, then exits.
+     *
+     * @throws ConfigException when the node cannot be started as configured
+     */
+    public static void run(Settings settings, PluginCatalog plugins) {
+        try {
+            start(settings, plugins);
+        } catch (ConfigException | UsageException e) {
+            throw settings.named(e);
+        }
+    }
+
+    private static void start(Settings settings, PluginCatalog plugins) {
+        ConfigValues values = settings.node();
+        NodeOptions options = NodeOptions.of(values);
+        MemoryBudget.ofLauncher().check(values);
+        PluginFolders.requireSeen(values);
+        Providers providers =
+                Providers.choose(options.plugins(), TracingKeys.provider(values), settings.chosenByFlag(), plugins);
+        providers.requireTaken(settings);
+        Logging.start(values);
+        StartLog.write(settings, options);
+        options = discovered(options, plugins);
+        StopSignal signal = new StopSignal();
+        boolean removed;
+        try {
+            removed = run(options, settings, providers, signal);
+        } catch (StorageException | ClusterException | TransportException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()));
+        } catch (ConfigException e) {
+            throw e;
+        } catch (LinkageError | RuntimeException e) {
+            ConfigException fault = plugins.fault(e);
+            LOG.debug("the node cannot be started", e);
+            if (fault != null) {
+                throw fault;
+            }
+            throw e;
+        }
+        if (removed) {
+            System.exit(0);
+        }
+        signal.obey(ORDERLY_EXIT || plugins.hasDropped());
+    }
+
+    /** Runs discovery, which only a member without data needs. */
+    private static NodeOptions discovered(NodeOptions options, PluginCatalog plugins) {
+        ClusterSource source = options.joining().source();
+        Path log = options.identity().walDir() == null
+                ? DataDirectory.logAt(options.identity().dataDir())
+                : options.identity().walDir();
+        if (source == null) {
+            return options;
+        }
+        if (DataDirectory.isInUse(options.identity().dataDir(), log)) {
+            LOG.atInfo().addKeyValue("wal-dir", log).log("discovery is left out, since this member has data");
+            return options;
+        }
+        return options.withCluster(
+                switch (source) {
+                    case ClusterSource.Srv srv -> SrvDiscovery.find(options, srv);
+                    case ClusterSource.Registry registry -> RegistryDiscovery.find(options, registry, plugins.home());
+                });
+    }
+
+    /** Returns whether the node ended because its cluster removed it. */
+    private static boolean run(NodeOptions options, Settings settings, Providers providers, StopSignal signal) {
+        try (NodeAssembly node = NodeAssembly.start(options, settings, providers)) {
+            signal.install();
+            CompletableFuture<Void> ready = new CompletableFuture<>();
+            CompletableFuture<Void> removed = new CompletableFuture<>();
+            node.whenReady(() -> ready.complete(null));
+            node.whenRemoved(() -> removed.complete(null));
+            node.whenStranger(() -> removed.completeExceptionally(MemberBootstrap.stranger(node.memberId())));
+            // A node that waits for its cluster must be stoppable too.
+            awaitAny(ready, removed, signal.received());
+            List<InetSocketAddress> addresses = ready.isDone() ? node.serve() : List.of();
+            if (!addresses.isEmpty()) {
+                ServiceManager.ready();
+            }
+            awaitAny(removed, signal.received());
+            ServiceManager.stopping();
+            if (signal.received().isDone()) {
+                LOG.atInfo().addKeyValue("signal", signal.await()).log("received signal; shutting down");
+                return false;
+            }
+            LOG.atWarn()
+                    .addKeyValue("error", "the member has been permanently removed from the cluster")
+                    .log("server error");
+            LOG.warn("data-dir used by this member must be removed");
+            // If a client asked this member to remove itself, let the response go out first.
+            CompletableFuture<Void> answered =
+                    new CompletableFuture<Void>().completeOnTimeout(null, REMOVED_GRACE_SECONDS, TimeUnit.SECONDS);
+            CompletableFuture.anyOf(signal.received(), answered).join();
+            return true;
+        }
+    }
+
+    private static void awaitAny(CompletableFuture<?>... events) {
+        try {
+            CompletableFuture.anyOf(events).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof ConfigException refused ? refused : e;
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.Provider;
+import dev.quoin.api.auth.AuthProvider;
+import dev.quoin.api.consensus.ConsensusProvider;
+import dev.quoin.api.log.SharedLogProvider;
+import dev.quoin.api.peer.PeerTransportProvider;
+import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.api.trace.TracingProvider;
+import dev.quoin.api.transport.ClientTransportProvider;
+import dev.quoin.api.transport.PagesProvider;
+import dev.quoin.net.client.NetOptions;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.Settings;
+import dev.quoin.server.plugin.FoundProvider;
+import dev.quoin.server.plugin.Kind;
+import dev.quoin.server.plugin.PluginCatalog;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The chosen providers, and the catalog that they are from. */
+record Providers(
+        StorageBackendProvider backend,
+        ConsensusProvider consensus,
+        @Nullable SharedLogProvider log,
+        List<ClientTransportProvider> transports,
+        PeerTransportProvider peers,
+        List<AuthProvider> auth,
+        @Nullable TracingProvider tracing,
+        PluginCatalog catalog) {
+    private static final String NO_AUTH = "none";
+
+    /**
+     * Selects providers by name.
+     *
+     * @param tracing the tracing provider, or null for none
+     * @param byFlag the providers whose bare flags are set. This selects page providers, and authentication providers
+     *     if none is named
+     */
+    static Providers choose(
+            NodeOptions.Chosen names, @Nullable String tracing, Set<String> byFlag, PluginCatalog plugins) {
+        return new Providers(
+                plugins.choose(Kind.BACKEND, StorageBackendProvider.class, names.backend()),
+                plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, names.consensus()),
+                names.log() == null ? null : plugins.choose(Kind.LOG, SharedLogProvider.class, names.log()),
+                transports(names.transports(), byFlag, plugins).stream()
+                        .map(name -> plugins.choose(Kind.TRANSPORT, ClientTransportProvider.class, name))
+                        .toList(),
+                plugins.choose(Kind.PEER_TRANSPORT, PeerTransportProvider.class, names.peerTransport()),
+                auth(names.auth(), known(byFlag, plugins)).stream()
+                        .map(name -> plugins.choose(Kind.AUTH, AuthProvider.class, name))
+                        .toList(),
+                tracing == null ? null : plugins.choose(Kind.TRACING, TracingProvider.class, tracing),
+                plugins);
+    }
+
+    /** A bare flag also selects a page provider, which is listed with the transports but needs no port. */
+    private static List<String> transports(List<String> named, Set<String> byFlag, PluginCatalog plugins) {
+        List<String> all = new ArrayList<>(named);
+        if (!byFlag.isEmpty()) {
+            plugins.found().stream()
+                    .filter(found -> found.provider() instanceof PagesProvider)
+                    .map(FoundProvider::name)
+                    .filter(name -> byFlag.contains(name) && !named.contains(name))
+                    .forEach(all::add);
+        }
+        return all;
+    }
+
+    /** Keeps only authentication providers, because other kinds of plugin also have bare flags. */
+    private static Set<String> known(Set<String> names, PluginCatalog plugins) {
+        return plugins.found().stream()
+                .filter(found -> found.kind() == Kind.AUTH)
+                .map(FoundProvider::name)
+                .filter(names::contains)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Collection<String> auth(List<String> named, Set<String> byFlag) {
+        if (!named.isEmpty()) {
+            return named;
+        }
+        return byFlag.isEmpty() ? List.of(NO_AUTH) : byFlag;
+    }
+
+    /**
+     * Rejects flags that would have no effect with these providers.
+     *
+     * @throws dev.quoin.api.config.ConfigException naming the first such flag
+     */
+    void requireTaken(Settings settings) {
+        settings.requireOwners(all());
+        for (String key : List.of("snapshot-catchup-entries", "max-wals", "initial-election-tick-advance")) {
+            settings.requireTaken(key, consensus);
+        }
+    }
+
+    List<Provider> all() {
+        List<Provider> all = new ArrayList<>(List.of(backend, consensus, peers, NetOptions.KEYS));
+        all.addAll(auth);
+        all.addAll(transports);
+        if (tracing != null) {
+            all.add(tracing);
+        }
+        if (log != null) {
+            all.add(log);
+        }
+        return all;
+    }
+}

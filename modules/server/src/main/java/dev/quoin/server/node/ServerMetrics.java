@@ -1,0 +1,46 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.host.Label;
+import dev.quoin.core.server.KeyPrefixes;
+import dev.quoin.server.config.FeatureGates;
+import dev.quoin.server.metrics.PrometheusMeters;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+
+/** Registers the metrics that are known only where the node is assembled. */
+final class ServerMetrics {
+    private ServerMetrics() {}
+
+    static void prefixes(PrometheusMeters meters, KeyPrefixes prefixes) {
+        meters.changing(
+                "quoin_key_prefix_requests_total",
+                "Requests for keys with the busiest prefixes.",
+                "prefix",
+                () -> values(prefixes, KeyPrefixes.Count::requests));
+        meters.changing(
+                "quoin_key_prefix_bytes_total",
+                "Bytes of requests for keys with the busiest prefixes, and of their answers.",
+                "prefix",
+                () -> values(prefixes, KeyPrefixes.Count::bytes));
+    }
+
+    private static Map<String, Double> values(KeyPrefixes prefixes, ToLongFunction<KeyPrefixes.Count> figure) {
+        Map<String, Double> values = new LinkedHashMap<>();
+        prefixes.busiest().forEach(count -> values.put(count.prefix(), (double) figure.applyAsLong(count)));
+        return values;
+    }
+
+    /** Exports the state of every feature gate, as etcd does. */
+    static void features(PrometheusMeters meters, ConfigValues values) {
+        FeatureGates gates = FeatureGates.parse(values.text("feature-gates"));
+        FeatureGates.all()
+                .forEach((name, stage) -> meters.gauge(
+                        "etcd_server_feature_enabled",
+                        "Whether or not a feature is enabled. 1 is enabled, 0 is not.",
+                        () -> gates.isOn(name) ? 1 : 0,
+                        new Label("name", name),
+                        new Label("stage", stage)));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.auth.AuthContext;
+import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.config.ConfigValues;
+import dev.quoin.server.audit.AuditLog;
+import dev.quoin.server.auth.Authenticators;
+import dev.quoin.server.config.AuditOptions;
+import dev.quoin.server.config.EncryptionKeys;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.Settings;
+import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.data.Guard;
+import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.host.FileDisk;
+import dev.quoin.server.host.ThreadHost;
+import dev.quoin.server.log.Logging;
+import dev.quoin.server.metrics.PrometheusMeters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Runs the startup checks in the same order and with the same messages as a real start. It reads the configured files
+ * and the data directory, but does not write to them or use the network.
+ */
+final class StartCheck {
+    private final NodeOptions options;
+    private final Settings settings;
+    private final Providers providers;
+
+    StartCheck(NodeOptions options, Settings settings, Providers providers) {
+        this.options = options;
+        this.settings = settings;
+        this.providers = providers;
+    }
+
+    /**
+     * Runs the checks.
+     *
+     * @throws ConfigException with the message that startup would fail with
+     */
+    void run() {
+        ConfigValues values = settings.node();
+        Logging.check(values);
+        ThreadHost host = new ThreadHost(new PrometheusMeters(false), new FileDisk(true, EncryptionKeys.read(values)));
+        AuditOptions audit = AuditOptions.of(values);
+        if (audit != null) {
+            AuditLog.check(audit);
+        }
+        certificates(host);
+        data();
+        options.auth().check(host);
+    }
+
+    /** Checks the certificates. Any that a provider generates go to a temporary directory. */
+    private void certificates(ThreadHost host) {
+        Path folder = null;
+        try {
+            folder = Files.createTempDirectory("quoin-check");
+            AuthContext context = new AuthContext(
+                    host, folder, options.urls().listenClient(), options.urls().listenPeer());
+            Authenticator authenticator = Authenticators.open(providers.auth(), settings::of, context);
+            try {
+                NodeAssembly.requireTls(options.urls(), authenticator);
+            } finally {
+                authenticator.close();
+            }
+        } catch (IOException e) {
+            throw new ConfigException("cannot make a temporary folder: " + e.getMessage());
+        } finally {
+            if (folder != null) {
+                remove(folder);
+            }
+        }
+    }
+
+    private static void remove(Path folder) {
+        try (Stream<Path> files = Files.walk(folder)) {
+            List<Path> innermostFirst = files.sorted(Comparator.reverseOrder()).toList();
+            for (Path file : innermostFirst) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new ConfigException("cannot remove the temporary folder " + folder + ": " + e.getMessage());
+        }
+    }
+
+    private void data() {
+        Optional<MemberFile> member = DataDirectory.look(options.identity().dataDir());
+        if (member.isPresent()) {
+            MemberHome.requireSame(options, member.get());
+        } else {
+            options.checkBootstrap();
+        }
+        Path log = options.identity().walDir();
+        if (log != null && Files.exists(log)) {
+            Guard.requireNotEtcds("--wal-dir", log);
+        }
+    }
+}

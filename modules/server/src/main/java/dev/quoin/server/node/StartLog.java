@@ -1,0 +1,88 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.config.ConfigValues;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.Settings;
+import dev.quoin.server.config.WithoutEffect;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs the configuration at startup, with warnings about questionable settings. */
+final class StartLog {
+    private static final Logger LOG = LoggerFactory.getLogger(StartLog.class);
+
+    private StartLog() {}
+
+    static void write(Settings settings, NodeOptions options) {
+        if (settings.file() != null) {
+            LOG.atInfo()
+                    .addKeyValue("path", settings.file())
+                    .log("loaded server configuration, other configuration command line flags and environment"
+                            + " variables will be ignored if provided");
+        }
+        for (String name : settings.unknownVariables()) {
+            LOG.atWarn().addKeyValue("environment-variable", name).log("unrecognized environment variable");
+        }
+        withoutEffect(settings);
+        if (options.identity().name().equals("default")) {
+            LOG.atWarn()
+                    .addKeyValue("name", options.identity().name())
+                    .log("it isn't recommended to use default name, please set a value for --name");
+        }
+        if (options.durability().unsafeNoFsync()) {
+            LOG.warn(
+                    "the log is not made durable (--unsafe-no-fsync): acknowledged data is lost when the machine fails");
+        }
+        start(options);
+    }
+
+    /** Warns about each given setting that has no effect. */
+    private static void withoutEffect(Settings settings) {
+        ConfigValues values = settings.node();
+        for (String name : WithoutEffect.names()) {
+            if (values.isGiven(name)) {
+                withoutEffect(name, String.valueOf(WithoutEffect.reason(name)));
+            }
+        }
+        settings.gone().forEach(StartLog::withoutEffect);
+    }
+
+    static void withoutEffect(String name, String reason) {
+        LOG.atWarn()
+                .addKeyValue("flag", name)
+                .addKeyValue("reason", reason)
+                .log("a setting is accepted, but has no effect");
+    }
+
+    private static void start(NodeOptions options) {
+        LOG.atInfo()
+                .addKeyValue("etcd-version", NodeConfigs.API_VERSION)
+                .addKeyValue("name", options.identity().name())
+                .addKeyValue("data-dir", options.identity().dataDir())
+                .addKeyValue(
+                        "wal-dir",
+                        options.identity().walDir() == null
+                                ? ""
+                                : options.identity().walDir())
+                .addKeyValue("heartbeat-interval", options.timing().heartbeat().toMillis() + "ms")
+                .addKeyValue("election-timeout", options.timing().election().toMillis() + "ms")
+                .addKeyValue("snapshot-count", options.durability().snapshotCount())
+                .addKeyValue("initial-advertise-peer-urls", options.urls().advertisePeer())
+                .addKeyValue("listen-peer-urls", options.urls().listenPeer())
+                .addKeyValue("advertise-client-urls", options.urls().advertiseClient())
+                .addKeyValue("listen-client-urls", options.urls().listenClient())
+                .addKeyValue("initial-cluster", options.joining().cluster())
+                .addKeyValue(
+                        "initial-cluster-token", options.joining().cluster().token())
+                .addKeyValue("quota-backend-bytes", options.limits().quotaBytes())
+                .addKeyValue("max-request-bytes", options.limits().maxRequestBytes())
+                .addKeyValue("backend", options.plugins().backend())
+                .addKeyValue("consensus", options.plugins().consensus())
+                .addKeyValue(
+                        "log",
+                        options.plugins().log() == null ? "" : options.plugins().log())
+                .addKeyValue("transport", options.plugins().transports())
+                .addKeyValue("peer-transport", options.plugins().peerTransport())
+                .log("starting a Quoin server");
+    }
+}

@@ -1,0 +1,61 @@
+package dev.quoin.server.plugin;
+
+import dev.quoin.api.Provider;
+import dev.quoin.api.config.ConfigException;
+import java.lang.module.ModuleDescriptor;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The API version that a plugin was built for, from its module descriptor. A plugin also runs on every later version.
+ */
+record ApiVersion(int major, int minor) {
+    /** The first stable API version. */
+    private static final ApiVersion FIRST = new ApiVersion(0, 1);
+
+    /**
+     * Rejects a plugin that was built for an incompatible API version.
+     *
+     * @throws ConfigException naming both versions and the remedy
+     */
+    static void check(Path plugin, ModuleDescriptor descriptor) {
+        Optional<ApiVersion> ours =
+                Provider.class.getModule().getDescriptor().rawVersion().flatMap(ApiVersion::parse);
+        Optional<ApiVersion> built = descriptor.requires().stream()
+                .filter(required -> required.name().equals(PluginLayer.API))
+                .findFirst()
+                .flatMap(ModuleDescriptor.Requires::rawCompiledVersion)
+                .flatMap(ApiVersion::parse);
+        if (ours.isEmpty() || built.isEmpty() || ours.get().runs(built.get())) {
+            return;
+        }
+        boolean newer = built.get().isAfter(ours.get());
+        throw new ConfigException("plugin " + plugin + " cannot be used: it was built for version " + built.get()
+                + " of the api, and this is " + ours.get()
+                + (newer
+                        ? ": take a newer Quoin, or an older version of the plugin"
+                        : ": take a newer version of the plugin"));
+    }
+
+    private static Optional<ApiVersion> parse(String text) {
+        String[] numbers = text.split("[.-]", 3);
+        try {
+            return Optional.of(new ApiVersion(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1])));
+        } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
+            return Optional.empty();
+        }
+    }
+
+    boolean runs(ApiVersion built) {
+        return !built.isAfter(this) && !FIRST.isAfter(built);
+    }
+
+    private boolean isAfter(ApiVersion other) {
+        return major > other.major || major == other.major && minor > other.minor;
+    }
+
+    @Override
+    public String toString() {
+        return major + "." + minor;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.quoin.server.plugin;
+
+import dev.quoin.api.config.ConfigKey;
+import dev.quoin.api.consensus.ConsensusProvider;
+import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.api.transport.PagesProvider;
+import dev.quoin.server.config.Help;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The output of {@code quoin plugins NAME}. */
+final class PluginDetails {
+    private PluginDetails() {}
+
+    /** Describes each plugin. Paths inside the distribution are relative. */
+    static String of(List<FoundProvider> plugins, PluginCatalog catalog, Path home) {
+        return plugins.stream().map(plugin -> of(plugin, catalog, home)).collect(Collectors.joining("\n"));
+    }
+
+    private static String of(FoundProvider plugin, PluginCatalog catalog, Path home) {
+        StringBuilder text = new StringBuilder();
+        text.append(plugin.name()).append(" (").append(plugin.kind().flag()).append("): ");
+        text.append(plugin.provider().description()).append('\n');
+        line(text, "chosen by", choice(plugin) + (catalog.isDefault(plugin) ? ", the default" : ""));
+        if (plugin.provider() instanceof StorageBackendProvider backend) {
+            line(text, "capabilities", names(backend.capabilities()));
+        }
+        if (plugin.provider() instanceof ConsensusProvider engine) {
+            line(text, "capabilities", names(engine.capabilities()));
+        }
+        line(
+                text,
+                "version",
+                plugin.version()
+                        + Vendor.of(plugin.where())
+                                .map(vendor -> " by " + vendor)
+                                .orElse(""));
+        line(text, "module", plugin.module());
+        line(text, "file", PluginList.where(plugin, home).toString());
+        Collection<ConfigKey> keys = plugin.provider().configSpec().keys();
+        text.append(keys.isEmpty() ? "It has no flags.\n" : "Flags:\n");
+        keys.forEach(key -> text.append(Help.entry(key.flag(plugin.name()), key)));
+        return text.toString();
+    }
+
+    /** Authentication and pages are also chosen by their own flags that have no prefix. */
+    private static String choice(FoundProvider plugin) {
+        String flag = "--" + plugin.kind().flag() + "=" + plugin.name();
+        boolean byFlags = plugin.kind() == Kind.AUTH || plugin.provider() instanceof PagesProvider;
+        String bare = plugin.provider().configSpec().keys().stream()
+                .filter(ConfigKey::bare)
+                .map(key -> "--" + key.name())
+                .findFirst()
+                .orElse("");
+        return !byFlags || bare.isEmpty()
+                ? flag
+                : flag + ", or any flag below without the prefix --" + plugin.name() + "-, such as " + bare;
+    }
+
+    private static String names(Set<? extends Enum<?>> offered) {
+        return offered.isEmpty()
+                ? "none"
+                : offered.stream().map(Enum::name).sorted().collect(Collectors.joining(", "));
+    }
+
+    private static void line(StringBuilder text, String what, String value) {
+        text.append("  %-13s %s%n".formatted(what, value));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.quoin.server.plugin;
+
+import dev.quoin.api.config.ConfigException;
+import java.lang.module.Configuration;
+import java.lang.module.FindException;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReference;
+import java.lang.module.ResolutionException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Loads a plugin into its own module layer above the boot layer, so that its dependencies cannot clash with those of
+ * the host or other plugins. Its own modules take precedence over those of the boot layer.
+ */
+final class PluginLayer {
+    /** The one module that a plugin never brings itself. */
+    static final String API = "dev.quoin.api";
+
+    private PluginLayer() {}
+
+    static List<FoundProvider> load(PluginFolder plugin) {
+        Map<String, ModuleReference> modules = plugin.modules();
+        modules.values().forEach(module -> ApiVersion.check(plugin.path(), module.descriptor()));
+        Map<String, ModuleReference> explicit = new SyntheticModules(modules.values(), ModuleLayer.boot()).explicit();
+        ModuleLayer.Controller layer = define(plugin, explicit);
+        for (String name : modules.keySet()) {
+            Module module = layer.layer().findModule(name).orElseThrow();
+            layer.enableNativeAccess(module);
+            HostGrants.passOn(module);
+            // A synthesised descriptor cannot require its siblings, which may require it in turn.
+            if (modules.get(name).descriptor().isAutomatic()) {
+                modules.keySet()
+                        .forEach(other -> layer.addReads(
+                                module, layer.layer().findModule(other).orElseThrow()));
+            }
+        }
+        return Services.in(layer.layer(), plugin.path());
+    }
+
+    private static ModuleLayer.Controller define(PluginFolder plugin, Map<String, ModuleReference> modules) {
+        try {
+            Configuration configuration =
+                    ModuleLayer.boot().configuration().resolve(finder(modules), ModuleFinder.of(), modules.keySet());
+            return ModuleLayer.defineModulesWithOneLoader(
+                    configuration, List.of(ModuleLayer.boot()), ClassLoader.getPlatformClassLoader());
+        } catch (FindException | ResolutionException | LayerInstantiationException e) {
+            throw new ConfigException("plugin " + plugin.path() + " cannot be loaded: " + e.getMessage() + cure(e));
+        }
+    }
+
+    private static String cure(RuntimeException e) {
+        String message = String.valueOf(e.getMessage());
+        if (!(e instanceof FindException) || !message.startsWith("Module ")) {
+            return "";
+        }
+        String missing = message.split(" ")[1];
+        return missing.startsWith("java.") || missing.startsWith("jdk.")
+                ? ": make a distribution whose runtime has it, by quoin assemble --plugin"
+                : ": put the jar that has it into the plugin's folder";
+    }
+
+    private static ModuleFinder finder(Map<String, ModuleReference> modules) {
+        Set<ModuleReference> all = new HashSet<>(modules.values());
+        return new ModuleFinder() {
+            @Override
+            public Optional<ModuleReference> find(String name) {
+                return Optional.ofNullable(modules.get(name));
+            }
+
+            @Override
+            public Set<ModuleReference> findAll() {
+                return all;
+            }
+        };
+    }
+}

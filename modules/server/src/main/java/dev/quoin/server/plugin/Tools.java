@@ -1,0 +1,43 @@
+package dev.quoin.server.plugin;
+
+import dev.quoin.api.config.ConfigException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.spi.ToolProvider;
+
+/**
+ * Loads tools on demand from a subdirectory of {@code lib/}. A tool sees the JDK but not the node's libraries, because
+ * it has different libraries with the same names.
+ */
+public final class Tools {
+    private Tools() {}
+
+    /** Returns the named tool, or empty if the distribution was assembled without it. */
+    public static Optional<ToolProvider> find(Path folder, String name) {
+        if (!Files.isDirectory(folder)) {
+            return Optional.empty();
+        }
+        List<Path> jars = PluginFolder.at(folder).jars();
+        URL[] urls = jars.stream().map(Tools::url).toArray(URL[]::new);
+        // Not closed: the tool loads classes for as long as it runs. Both are garbage collected afterwards.
+        ClassLoader loader = new URLClassLoader("tools", urls, ClassLoader.getPlatformClassLoader());
+        return ServiceLoader.load(ToolProvider.class, loader).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(tool -> tool.name().equals(name))
+                .findFirst();
+    }
+
+    private static URL url(Path jar) {
+        try {
+            return jar.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new ConfigException("cannot load " + jar + ": " + e.getMessage());
+        }
+    }
+}

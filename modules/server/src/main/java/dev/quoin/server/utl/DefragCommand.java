@@ -1,0 +1,52 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.api.storage.StorageCapability;
+import dev.quoin.cli.command.Command;
+import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.plugin.Kind;
+import dev.quoin.server.tool.ToolArguments;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** {@code defrag}: gives the space that a stopped member does not use back to the file system. */
+final class DefragCommand {
+    private DefragCommand() {}
+
+    static Command command(ToolContext with) {
+        return new Command("defrag", "--data-dir DIR", "Returns unused space of a stopped member to the file system.")
+                .flags(MemberFlags.DATA_DIR)
+                .flags(MemberFlags.encryption())
+                .does(arguments -> run(with, new ToolArguments(arguments).upTo(0)));
+    }
+
+    private static void run(ToolContext with, ToolArguments given) {
+        Path dataDir = given.required("data-dir");
+        if (!Files.isDirectory(dataDir.resolve("member"))) {
+            throw new ConfigException(dataDir + " is not a data directory of Quoin: it has no member folder");
+        }
+        try (DataDirectory directory = DataDirectory.open(dataDir)) {
+            MemberFile member = directory
+                    .identity()
+                    .orElseThrow(() ->
+                            new ConfigException(dataDir + " is not a data directory of Quoin: it has no identity"));
+            StorageBackendProvider backend =
+                    with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, member.backend());
+            if (!backend.capabilities().contains(StorageCapability.RECLAIM)) {
+                with.messages()
+                        .println(
+                                "the backend " + backend.name()
+                                        + " uses the space of deleted keys again, and gives none of it back to the file system");
+                return;
+            }
+            try (StorageBackend store =
+                    NewMember.open(directory, backend, MemberFlags.sealing(given), member.identity())) {
+                store.reclaim();
+            }
+            with.messages().println("finished defragmenting " + dataDir);
+        }
+    }
+}

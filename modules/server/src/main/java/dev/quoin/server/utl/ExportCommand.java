@@ -1,0 +1,107 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.consensus.ConsensusCapability;
+import dev.quoin.api.consensus.ConsensusProvider;
+import dev.quoin.api.consensus.LogReader;
+import dev.quoin.api.host.Sealing;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.cli.command.Command;
+import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.print.Progress;
+import dev.quoin.core.backup.EtcdExport;
+import dev.quoin.server.config.UsageException;
+import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.data.Folders;
+import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.host.FileDisk;
+import dev.quoin.server.plugin.Kind;
+import dev.quoin.server.tool.ToolArguments;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** {@code export}: converts a Quoin member's data to etcd's format. The member keeps its identity in the cluster. */
+final class ExportCommand {
+    private static final List<String> VERSIONS = List.of("3.5", "3.6", "3.7");
+
+    private final ToolContext with;
+    private final ToolArguments given;
+    private final Path dataDir;
+
+    private ExportCommand(ToolContext with, ToolArguments given) {
+        this.with = with;
+        this.given = given;
+        this.dataDir = given.required("data-dir");
+    }
+
+    static Command command(ToolContext with) {
+        return new Command(
+                        "export",
+                        "--data-dir DIR --to-etcd DIR [--wal-dir DIR] [--etcd-version 3.5|3.6|3.7]",
+                        "Makes a data directory of etcd from that of a stopped member, which is not changed.")
+                .flags(
+                        MemberFlags.DATA_DIR,
+                        Flag.string("wal-dir", "", "directory of the write-ahead log, if not in the data directory"),
+                        Flag.string("to-etcd", "", "the data directory for etcd"),
+                        Flag.string(
+                                "etcd-version", "3.6", "the oldest etcd that is to start from it; newer ones do too"))
+                .flags(MemberFlags.encryption())
+                .does(arguments -> new ExportCommand(with, new ToolArguments(arguments).upTo(0)).run());
+    }
+
+    private void run() {
+        Path to = given.required("to-etcd");
+        String version = given.text("etcd-version");
+        if (!VERSIONS.contains(version)) {
+            throw new UsageException(
+                    "invalid value \"" + version + "\" for --etcd-version: must be " + String.join(" or ", VERSIONS));
+        }
+        if (!Files.isDirectory(dataDir.resolve("member"))) {
+            throw new ConfigException(dataDir + " is not a data directory of Quoin: it has no member folder");
+        }
+        FileWork.done(() -> {
+            try (DataDirectory source = DataDirectory.open(dataDir);
+                    NewDirectory target = NewDirectory.at("--to-etcd", to)) {
+                export(source, target, version);
+            }
+            with.out().println("exported " + dataDir + " to " + to + " for etcd " + version + " and later");
+        });
+    }
+
+    private void export(DataDirectory source, NewDirectory target, String version) throws IOException {
+        MemberFile member = source.identity()
+                .orElseThrow(
+                        () -> new ConfigException(dataDir + " is not a data directory of Quoin: it has no identity"));
+        StorageBackendProvider backend =
+                with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, member.backend());
+        ConsensusProvider consensus =
+                with.plugins().choose(Kind.CONSENSUS, ConsensusProvider.class, member.consensus());
+        boolean elsewhere = consensus.capabilities().contains(ConsensusCapability.LOG_ELSEWHERE);
+        @Nullable Path walDir = given.path("wal-dir");
+        Path log = walDir == null ? source.log() : walDir;
+        Folders.create(target.path().resolve("member").resolve("snap"));
+        Folders.create(target.path().resolve("member").resolve("wal"));
+        Sealing sealing = MemberFlags.sealing(given);
+        try (Progress progress = Progress.bytes(with.messages(), "exporting " + dataDir);
+                StorageBackend store = NewMember.open(source, backend, sealing, member.identity());
+                LogReader entries =
+                        elsewhere ? new NothingLogged() : consensus.openLog(new FileDisk(true, sealing), log)) {
+            entries.damage().ifPresent(damage -> {
+                throw damage;
+            });
+            EtcdExport.Owner owner = new EtcdExport.Owner(member.identity(), member.life());
+            EtcdExport.run(store, entries, owner, target.path(), version + ".0", progress::show);
+        }
+        target.finish();
+        if (elsewhere) {
+            with.messages()
+                    .println("the log stays where it is, and with it what a killed member had not saved: export the"
+                            + " member that was stopped last, in order. Start its etcd with --force-new-cluster, and"
+                            + " add the others anew");
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.server.data.Folders;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+
+/** Work on files. */
+@FunctionalInterface
+interface FileWork {
+    void run() throws IOException;
+
+    /** Runs the work and converts file errors to one-line messages. */
+    static void done(FileWork work) {
+        done("open", work);
+    }
+
+    /**
+     * Runs the work and converts file errors to one-line messages.
+     *
+     * @param call the system call that etcdutl names if it cannot access a file
+     */
+    static void done(String call, FileWork work) {
+        try {
+            work.run();
+        } catch (FileSystemException e) {
+            String why = e.getFile() + ": " + Folders.reason(e);
+            throw ExitStyle.refusal(call + " " + why, "cannot access file " + why);
+        } catch (IOException e) {
+            throw failed(e);
+        } catch (UncheckedIOException e) {
+            IOException cause = e.getCause();
+            throw cause == null ? new ConfigException(String.valueOf(e.getMessage())) : failed(cause);
+        } catch (IllegalArgumentException | UnsupportedOperationException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ConfigException failed(IOException e) {
+        return new ConfigException(Folders.reason(e));
+    }
+}

@@ -1,0 +1,30 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.host.Sealing;
+import dev.quoin.cli.command.Flag;
+import dev.quoin.seal.KeySealing;
+import dev.quoin.server.config.EncryptionKeys;
+import dev.quoin.server.tool.ToolArguments;
+
+/** The flags of tools that read or make the data of a member, which may be encrypted. */
+final class MemberFlags {
+    static final Flag DATA_DIR = Flag.string("data-dir", "", "the data directory");
+
+    private static final String FILE = "encryption-key-file";
+    private static final String COMMAND = "encryption-key-command";
+
+    private MemberFlags() {}
+
+    static Flag[] encryption() {
+        return new Flag[] {
+            Flag.string(FILE, "", "file with the keys that encrypt the member's data"),
+            Flag.string(COMMAND, "", "command that prints the keys, in place of a file"),
+        };
+    }
+
+    static Sealing sealing(ToolArguments given) {
+        String file = given.text(FILE);
+        String command = given.text(COMMAND);
+        return file.isEmpty() && command.isEmpty() ? Sealing.NONE : KeySealing.on(EncryptionKeys.keys(file, command));
+    }
+}

@@ -1,0 +1,139 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.server.data.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A directory that is built under a temporary name and then renamed atomically. If the target exists and is empty, it
+ * may be a mount point, so the content is built in a hidden subdirectory. Leftovers of an interrupted run are removed
+ * by the next run.
+ */
+final class NewDirectory implements AutoCloseable {
+    private static final String SUFFIX = ".unfinished";
+    private static final String FILE_SYSTEMS_OWN = "lost+found";
+
+    private final Path target;
+    private final Path building;
+    private final Thread onExit = new Thread(this::remove, "remove-unfinished");
+    private boolean finished;
+
+    private NewDirectory(Path target, Path building) {
+        this.target = target;
+        this.building = building;
+    }
+
+    /**
+     * Starts building a directory.
+     *
+     * @param flag the flag that named it
+     * @throws ConfigException if the directory is not empty
+     */
+    static NewDirectory at(String flag, Path folder) {
+        Path target = folder.toAbsolutePath().normalize();
+        try {
+            Path building = Files.exists(target) ? target.resolve(SUFFIX) : sibling(target);
+            requireEmpty(flag, folder, building);
+            NewDirectory fresh = new NewDirectory(target, building);
+            fresh.remove();
+            Folders.create(building);
+            Runtime.getRuntime().addShutdownHook(fresh.onExit);
+            return fresh;
+        } catch (IOException e) {
+            throw Folders.cannotAccess(flag, folder, e);
+        }
+    }
+
+    /**
+     * Checks a target directory.
+     *
+     * @throws ConfigException if it is not empty
+     */
+    static void check(String flag, Path folder) {
+        try {
+            requireEmpty(flag, folder, folder.toAbsolutePath().normalize().resolve(SUFFIX));
+        } catch (IOException e) {
+            throw Folders.cannotAccess(flag, folder, e);
+        }
+    }
+
+    private static Path sibling(Path target) {
+        return target.resolveSibling("." + target.getFileName() + SUFFIX);
+    }
+
+    private static void requireEmpty(String flag, Path folder, Path building) throws IOException {
+        if (!Files.exists(folder)) {
+            return;
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            boolean empty =
+                    files.allMatch(file -> file.toAbsolutePath().normalize().equals(building)
+                            || file.getFileName().toString().equals(FILE_SYSTEMS_OWN));
+            if (!empty) {
+                String etcds = flag.substring(2) + " \"" + folder + "\" ";
+                throw ExitStyle.refusal(
+                        etcds + (flag.equals("--wal-dir") ? "exists" : "not empty or could not be read"),
+                        flag + " " + folder + " is not empty");
+            }
+        }
+    }
+
+    /** Returns the temporary directory. */
+    Path path() {
+        return building;
+    }
+
+    /** Durably moves the content to the target. */
+    void finish() throws IOException {
+        if (building.startsWith(target)) {
+            try (Stream<Path> files = Files.list(building)) {
+                for (Path file : files.toList()) {
+                    Files.move(file, target.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+                }
+            }
+            Folders.sync(target);
+        } else {
+            Files.move(building, target, StandardCopyOption.ATOMIC_MOVE);
+            Path above = target.getParent();
+            if (above != null) {
+                Folders.sync(above);
+            }
+        }
+        finished = true;
+    }
+
+    private void remove() {
+        if (finished || !Files.exists(building)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(building)) {
+            List<Path> all = files.sorted(Comparator.reverseOrder()).toList();
+            for (Path file : all) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new ConfigException(
+                    "cannot remove " + building + ", which an interrupted run left: " + Folders.reason(e));
+        }
+    }
+
+    @Override
+    public void close() {
+        if (building.startsWith(target)) {
+            finished = false;
+        }
+        remove();
+        try {
+            Runtime.getRuntime().removeShutdownHook(onExit);
+        } catch (IllegalStateException e) {
+            // The process is ending, and the hook does its work.
+            return;
+        }
+    }
+}

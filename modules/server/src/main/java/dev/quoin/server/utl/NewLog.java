@@ -1,0 +1,72 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.consensus.ConsensusCapability;
+import dev.quoin.api.consensus.ConsensusProvider;
+import dev.quoin.api.consensus.LogReader;
+import dev.quoin.api.consensus.LogSeed;
+import dev.quoin.api.consensus.LoggedEntry;
+import dev.quoin.api.host.Disk;
+import dev.quoin.api.host.Sealing;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.core.backup.Restored;
+import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.host.FileDisk;
+import dev.quoin.server.plugin.Kind;
+import dev.quoin.server.plugin.PluginCatalog;
+import java.nio.file.Path;
+
+/**
+ * Seeds the log of another consensus engine from a member's state. The old log must have no unapplied entries, because
+ * they would be lost.
+ */
+final class NewLog {
+    private final PluginCatalog plugins;
+    private final Sealing sealing;
+    private final Disk disk;
+
+    NewLog(PluginCatalog plugins, Sealing sealing) {
+        this.plugins = plugins;
+        this.sealing = sealing;
+        this.disk = new FileDisk(true, sealing);
+    }
+
+    /**
+     * Creates the log.
+     *
+     * @param copy the new data directory, which already holds the state
+     * @return the applied index of the state
+     */
+    long begin(DataDirectory source, DataDirectory copy, MemberFile member, String backend, String consensus) {
+        ConsensusProvider target = plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, consensus);
+        StorageBackendProvider keeper = plugins.choose(Kind.BACKEND, StorageBackendProvider.class, backend);
+        LogSeed seed;
+        try (StorageBackend store = NewMember.open(copy, keeper, sealing, member.identity())) {
+            seed = Restored.goOn(store);
+        }
+        long index = seed.state().index();
+        requireNothingBehind(member.consensus(), source.log(), index);
+        target.createLog(disk, copy.log(), member.identity(), seed);
+        return index;
+    }
+
+    private void requireNothingBehind(String consensus, Path log, long index) {
+        ConsensusProvider former = plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, consensus);
+        if (!former.capabilities().contains(ConsensusCapability.LOG_VIEW)) {
+            return;
+        }
+        try (LogReader entries = former.openLog(disk, log)) {
+            entries.forEach(entry -> requireApplied(entry, index));
+        }
+    }
+
+    private static void requireApplied(LoggedEntry entry, long index) {
+        boolean empty = entry.kind() == LoggedEntry.Kind.COMMAND && entry.data().length == 0;
+        if (entry.index() > index && !empty) {
+            throw new ConfigException("the log holds entry " + entry.index() + ", and the state ends at " + index
+                    + ": start the member once more as it is, and stop it in order");
+        }
+    }
+}

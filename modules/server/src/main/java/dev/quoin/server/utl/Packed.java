@@ -1,0 +1,44 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.host.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compression and archive formats in which snapshots are often stored. Each has a magic number that no database has.
+ */
+enum Packed {
+    GZIP("gzip", 0, "1f8b"),
+    ZSTD("zstd", 0, "28b52ffd"),
+    XZ("xz", 0, "fd377a585a00"),
+    BZIP2("bzip2", 0, "425a68"),
+    LZ4("lz4", 0, "04224d18"),
+    COMPRESS("compress", 0, "1f9d"),
+    SEVEN_ZIP("7z", 0, "377abcaf271c"),
+    ZIP("zip", 0, "504b0304"),
+    TAR("tar", 257, "7573746172");
+
+    private final String format;
+    private final int at;
+    private final byte[] mark;
+
+    Packed(String format, int at, String mark) {
+        this.format = format;
+        this.at = at;
+        this.mark = HexFormat.of().parseHex(mark);
+    }
+
+    /** Returns the name of the file's format, or null if it is none of these. */
+    static @Nullable String format(DiskFile file) throws IOException {
+        for (Packed each : values()) {
+            ByteBuffer found = ByteBuffer.allocate(each.mark.length);
+            if (file.read(found, each.at) == each.mark.length && Arrays.equals(found.array(), each.mark)) {
+                return each.format;
+            }
+        }
+        return null;
+    }
+}

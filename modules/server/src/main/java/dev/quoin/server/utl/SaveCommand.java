@@ -1,0 +1,94 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.cli.command.Command;
+import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.print.Progress;
+import dev.quoin.core.backup.Backup;
+import dev.quoin.seal.SealedOutput;
+import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.plugin.Kind;
+import dev.quoin.server.tool.ToolArguments;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code snapshot save}: writes the snapshot of a member that does not run. quoinctl has the same for one that does.
+ */
+final class SaveCommand {
+    private SaveCommand() {}
+
+    static Command command(ToolContext with) {
+        return new Command(
+                        "save",
+                        "FILE --data-dir DIR [--encrypt-with KEYFILE]",
+                        "Writes a snapshot of a stopped member: what its store holds, without the end of its log.")
+                .flags(
+                        MemberFlags.DATA_DIR,
+                        Flag.string("encrypt-with", "", "file with keys; the first one encrypts the snapshot"))
+                .flags(MemberFlags.encryption())
+                .does(arguments -> run(with, new ToolArguments(arguments)));
+    }
+
+    private static void run(ToolContext with, ToolArguments given) {
+        Path dataDir = given.required("data-dir");
+        Path file = given.only("snapshot save requires exactly one argument");
+        MemberFile member = DataDirectory.identityAt(dataDir);
+        StorageBackendProvider backend =
+                with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, member.backend());
+        FileWork.done(() -> {
+            Path part = file.resolveSibling(file.getFileName() + ".part");
+            try (DataDirectory directory = DataDirectory.open(dataDir);
+                    StorageBackend store =
+                            NewMember.open(directory, backend, MemberFlags.sealing(given), member.identity());
+                    Backup backup = Backup.of(store)) {
+                try (Progress progress = Progress.bytes(with.messages(), "saving " + dataDir)) {
+                    write(backup, part, given.path("encrypt-with"), progress);
+                }
+                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                with.out().println("Snapshot saved at " + file + ", revision " + backup.revision());
+            } finally {
+                Files.deleteIfExists(part);
+            }
+        });
+    }
+
+    private static void write(Backup backup, Path part, @Nullable Path keys, Progress progress) throws IOException {
+        try (FileChannel target = FileChannel.open(
+                part,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+            SealedOutput sealed = keys == null ? null : SealedOutput.begin(target, keys);
+            long written = 0;
+            for (ByteBuffer piece = backup.next(); piece != null; piece = backup.next()) {
+                written += piece.remaining();
+                if (sealed == null) {
+                    writeAll(target, piece);
+                } else {
+                    sealed.write(piece);
+                }
+                progress.show(written, backup.size());
+            }
+            if (sealed != null) {
+                sealed.finish();
+            }
+            target.force(true);
+        }
+    }
+
+    private static void writeAll(FileChannel target, ByteBuffer piece) throws IOException {
+        while (piece.hasRemaining()) {
+            target.write(piece);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.host.DiskFile;
+import dev.quoin.cli.command.Flag;
+import dev.quoin.seal.KeySource;
+import dev.quoin.seal.SealedFile;
+import dev.quoin.server.host.FileDisk;
+import dev.quoin.server.tool.ToolArguments;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Snapshots that tools read. They may be encrypted. */
+final class SnapshotInput {
+    private static final String KEYS = "decrypt-with";
+
+    /** Names the keys of an encrypted one. */
+    static final Flag FLAG = Flag.string(KEYS, "", "the keys of a snapshot that was saved with --encrypt-with");
+
+    private SnapshotInput() {}
+
+    /** Opens a snapshot. It is decrypted as it is read, and never written in clear. */
+    static DiskFile open(Path file, ToolArguments given) throws IOException {
+        Path keys = given.path(KEYS);
+        if (Files.isDirectory(file)) {
+            throw ExitStyle.refusal(
+                    "read " + file + ": is a directory", file + " is a directory, expected a snapshot or a database");
+        }
+        DiskFile opened = new FileDisk().openForRead(file);
+        try {
+            if (!SealedFile.isSealed(opened)) {
+                requireUnpacked(file, opened);
+                return opened;
+            }
+            if (keys == null) {
+                throw new ConfigException(file + " is an encrypted snapshot: name its keys with --decrypt-with");
+            }
+            return SealedFile.open(file, opened, KeySource.file(keys));
+        } catch (IOException | RuntimeException e) {
+            opened.close();
+            throw e;
+        }
+    }
+
+    /** Rejects a compressed file. If invoked as etcdutl, skips the check so that etcdutl's error is reported later. */
+    private static void requireUnpacked(Path file, DiskFile opened) throws IOException {
+        String format = ExitStyle.isEtcds() ? null : Packed.format(opened);
+        if (format != null) {
+            throw new ConfigException(file + " is packed (" + format + "): unpack it first");
+        }
+    }
+}

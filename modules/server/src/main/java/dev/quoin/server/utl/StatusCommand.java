@@ -1,0 +1,52 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.host.DiskFile;
+import dev.quoin.cli.command.Command;
+import dev.quoin.cli.text.HumanBytes;
+import dev.quoin.core.backup.EtcdFile;
+import dev.quoin.core.backup.FileStatus;
+import dev.quoin.core.backup.SnapshotChecksum;
+import dev.quoin.server.tool.ToolArguments;
+import java.nio.file.Path;
+import java.util.List;
+
+/** {@code snapshot status}: summarizes a snapshot file. */
+final class StatusCommand {
+    private StatusCommand() {}
+
+    static Command command(ToolContext with) {
+        return new Command(
+                        "status",
+                        "FILE [-w simple|json|table|fields]",
+                        "Checks a snapshot file, and shows its hash, revision, keys and size.")
+                .flags(Output.FLAG, SnapshotInput.FLAG)
+                .does(arguments -> run(with, new ToolArguments(arguments)));
+    }
+
+    private static void run(ToolContext with, ToolArguments given) {
+        Path file = given.only("snapshot status requires exactly one argument");
+        Output output = Output.of(with, given);
+        FileWork.done("stat", () -> {
+            DiskFile content = SnapshotInput.open(file, given);
+            try (EtcdFile read = EtcdFile.open(file, content, SnapshotChecksum.size(content))) {
+                output.print(values(FileStatus.of(read)));
+            }
+        });
+    }
+
+    private static List<Output.Value> values(FileStatus status) {
+        long hash = Integer.toUnsignedLong(status.hash());
+        return List.of(
+                new Output.Value("hash", "Hash", "hash", Long.toHexString(hash), Long.toString(hash), false),
+                Output.Value.number("revision", "Revision", "revision", status.revision()),
+                Output.Value.number("total keys", "Keys", "totalKey", status.totalKeys()),
+                new Output.Value(
+                        "total size",
+                        "Size",
+                        "totalSize",
+                        HumanBytes.format(status.totalSize()),
+                        Long.toString(status.totalSize()),
+                        false),
+                new Output.Value("version", "Version", "version", status.version(), status.version(), true));
+    }
+}

@@ -1,0 +1,41 @@
+package dev.quoin.server.assemble;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests architecture detection with the first bytes of real native files. */
+class MachineTest {
+    private static final byte[] ELF = {0x7f, 'E', 'L', 'F', 2, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 3, 0};
+    private static final byte[] MACH = {(byte) 0xcf, (byte) 0xfa, (byte) 0xed, (byte) 0xfe, 12, 0, 0, 1};
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void detectsArchitectureFromElfHeader() throws IOException {
+        assertThat(Machine.of(file(ELF, 62, 0))).contains(Machine.X86_64);
+        assertThat(Machine.of(file(ELF, 183, 0))).contains(Machine.AARCH64);
+    }
+
+    @Test
+    void ignoresUnsupportedPlatforms() throws IOException {
+        assertThat(Machine.of(file(ELF, 243, 0))).isEmpty();
+        assertThat(Machine.of(file(ELF, 62, 1))).isEmpty();
+        assertThat(Machine.of(file(MACH))).isEmpty();
+        assertThat(Machine.of(file(new byte[0]))).isEmpty();
+    }
+
+    private Path file(byte[] head, int... more) throws IOException {
+        byte[] content = new byte[head.length + more.length];
+        System.arraycopy(head, 0, content, 0, head.length);
+        for (int i = 0; i < more.length; i++) {
+            content[head.length + i] = (byte) more[i];
+        }
+        return Files.write(folder.resolve("library.so"), content);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.quoin.server.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.quoin.core.audit.AuditRecord;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.server.config.AuditOptions;
+import dev.quoin.server.host.ThreadHost;
+import dev.quoin.testkit.host.SimHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests writing audit records to a file. */
+class AuditLogTest {
+    private static final String TIME = "\"ts\":\"\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z\"";
+
+    private final ThreadHost host = new ThreadHost();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void recordsUserMethodAndKeys() throws IOException {
+        Path file = folder.resolve("audit.log");
+        try (AuditLog log = AuditLog.open(host, options(file.toString(), "{}"))) {
+            log.heard(put(ByteString.copyFromUtf8("a \"b\"")));
+            log.heard(PolicyFileTest.record(
+                    "alice",
+                    "KV/Range",
+                    EtcdMethods.KV_RANGE,
+                    RangeRequest.newBuilder()
+                            .setKey(ByteString.copyFrom(new byte[] {-1, 0}))
+                            .setRangeEnd(ByteString.copyFromUtf8("\0"))
+                            .build()));
+        }
+        List<String> lines = Files.readAllLines(file);
+        assertThat(lines.get(0))
+                .matches("\\{" + TIME + ",\"user\":\"alice\",\"client\":\"127.0.0.1:1\",\"method\":\"KV/Put\","
+                        + "\"keys\":\\[\\{\"key\":\"a \\\\\"b\\\\\"\"}],\"code\":\"OK\",\"micros\":1234}");
+        assertThat(lines.get(1)).contains("\"keys\":[{\"key_base64\":\"/wA=\",\"range_end\":\"\\u0000\"}]");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+    }
+
+    @Test
+    void rotatesFullFile() throws IOException {
+        Path file = folder.resolve("audit.log");
+        ByteString key = ByteString.copyFromUtf8("k".repeat(2000));
+        for (int i = 0; i < 3; i++) {
+            // Each round exceeds the file size limit of 1 MB.
+            try (AuditLog log = AuditLog.open(host, options(file.toString(), "{\"maxsize\": 1}"))) {
+                for (int j = 0; j < 600; j++) {
+                    log.heard(put(key));
+                }
+            }
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            long lines = 0;
+            for (Path one : files.toList()) {
+                lines += Files.readAllLines(one).size();
+            }
+            assertThat(lines).isEqualTo(1800);
+        }
+        assertThat(folder.toFile().list()).hasSizeBetween(3, 4);
+    }
+
+    @Test
+    void countsRecordsDroppedByFailedWrites() {
+        SimHost sim = SimHost.alone(1);
+        try (AuditLog log = AuditLog.open(sim, options("/dev/full", "{}"))) {
+            log.heard(put(ByteString.copyFromUtf8("a")));
+            log.heard(put(ByteString.copyFromUtf8("b")));
+        }
+        assertThat(sim.meters().value("quoin_audit_dropped_total")).isEqualTo(2);
+        assertThat(sim.meters().value("quoin_audit_records_total")).isZero();
+    }
+
+    private static AuditOptions options(String target, String rotation) {
+        return new AuditOptions(target, rotation, null);
+    }
+
+    private static AuditRecord put(ByteString key) {
+        PutRequest put = PutRequest.newBuilder().setKey(key).build();
+        return PolicyFileTest.record("alice", "KV/Put", EtcdMethods.KV_PUT, put);
+    }
+}

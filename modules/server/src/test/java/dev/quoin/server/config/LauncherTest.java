@@ -1,0 +1,194 @@
+package dev.quoin.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.server.config.NodeOptions.Chosen;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the launcher script's parts in isolation, without starting a JVM. */
+class LauncherTest {
+    private static final Path PARTS =
+            Path.of("../../distribution/src/assembly/launcher").toAbsolutePath().normalize();
+    private static final long MEBI = 1 << 20;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void writeDefaults() throws IOException {
+        write("lib/defaults", "backend=rocksdb\nconsensus=raft\ntransport=grpc,http\npeer-transport=grpc\n");
+    }
+
+    private void write(String name, String text) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+
+    /** Sources the parts in order and returns the value of a shell expression. */
+    private String run(String parts, String print, Map<String, String> variables, String... arguments)
+            throws IOException, InterruptedException {
+        String script = "for part in " + parts + "; do . \"$launcher/$part\"; done; printf '%s' " + print;
+        List<String> command = new ArrayList<>(List.of("sh", "-euc", script, "sh"));
+        command.addAll(List.of(arguments));
+        ProcessBuilder shell = new ProcessBuilder(command).redirectErrorStream(true);
+        shell.environment().clear();
+        shell.environment().putAll(Map.of("home", folder.toString(), "system", folder.toString()));
+        shell.environment().put("launcher", PARTS.toString());
+        shell.environment().putAll(variables);
+        Process process = shell.start();
+        String output = new String(process.getInputStream().readAllBytes());
+        assertThat(process.waitFor()).as(output).isZero();
+        return output.strip().replaceAll(" +", " ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--name=m1 | | rocksdb raft grpc http grpc tls",
+                "--backend=lmdb | | lmdb raft grpc http grpc tls",
+                "--backend lmdb | mapdb | lmdb raft grpc http grpc tls",
+                "-backend lmdb -transport=grpc | | lmdb raft grpc grpc tls",
+                "--name=m1 | mapdb | mapdb raft grpc http grpc tls",
+                "--auth=oidc,tls --transport='grpc, http' | | rocksdb raft grpc http grpc oidc tls",
+                "--log=folder --consensus=shared-log | | rocksdb shared-log folder grpc http grpc tls",
+            })
+    void pluginsAreChosenByFlagsThenVariables(String flags, String variable, String chosen) throws Exception {
+        List<String> words = Stream.of(flags.replace("', '", ",").split(" (?=-)|(?<=-backend) "))
+                .map(word -> word.replace("'", ""))
+                .toList();
+        Map<String, String> variables = variable == null ? Map.of() : Map.of("QUOIN_BACKEND", variable);
+        assertThat(run("choose", "\"$chosen\"", variables, words.toArray(String[]::new)))
+                .isEqualTo(chosen);
+    }
+
+    /** The script reads the file line by line; the node reads it as YAML. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "backend: lmdb\nmemory: 300MiB\n",
+                "backend: 'lmdb' # a comment\nmemory: \"1GiB\"\n",
+                "\"backend\": mapdb\n'memory' : 512MiB\n",
+                "transport: [grpc]\nmemory: 2GB\n",
+                "transport: [ \"grpc\", 'http' ]\nmemory: 300000000\n",
+                "transport: grpc,http\nname: m1\n\n#memory: 1GiB\n",
+                "\uFEFFmemory: 512MiB\r\nbackend: lmdb\r\n",
+                "backend:    lmdb\nmemory:    256 MiB\n",
+                "{}\n",
+            })
+    void scriptAndNodeParseFileIdentically(String text) throws Exception {
+        write("quoin.yaml", text);
+        String flag = "--config-file=" + folder.resolve("quoin.yaml");
+        Settings settings = Settings.read(List.of(flag), Map.of(), NodeKeys.spec(), List.of());
+        Chosen plugins = NodeOptions.of(settings.node()).plugins();
+        List<String> chosen = new ArrayList<>(List.of(plugins.backend(), plugins.consensus()));
+        chosen.addAll(plugins.transports());
+        chosen.addAll(List.of(plugins.peerTransport(), "tls"));
+        assertThat(run("choose", "\"$chosen\"", Map.of(), flag)).isEqualTo(String.join(" ", chosen));
+        if (settings.node().isGiven(NodeKeys.MEMORY)) {
+            assertThat(run("choose memory", "\"$budget\"", Map.of(), flag))
+                    .isEqualTo(Long.toString(settings.node().number(NodeKeys.MEMORY)));
+        }
+    }
+
+    /** In MiB: the budget, then heap, store, messages, answers and java itself. */
+    @ParameterizedTest
+    @CsvSource({
+        "192MiB, 192, 72 24 12 12 72",
+        "224MiB, 224, 84 28 20 20 72",
+        "100MiB, 100, 72 24 12 12 72",
+        "1GiB, 1024, 256 128 284 284 72",
+        "9GiB, 9216, 768 6784 796 796 72",
+    })
+    void theBudgetIsSplit(String memory, long budget, String split) throws Exception {
+        String parts = run("memory", "\"$budget $heap $store $messages $answers $jvm\"", Map.of("memory", memory));
+        assertThat(Stream.of(parts.split(" ")).map(bytes -> Long.toString(Long.parseLong(bytes) / MEBI)))
+                .containsExactly((budget + " " + split).split(" "));
+    }
+
+    /** Sizes in MiB; the control group inside may have more than the one around it. */
+    @ParameterizedTest
+    @CsvSource({
+        "65536, max, max, 2048",
+        "16384, max, max, 1024",
+        "1024, max, max, 896",
+        "65536, 4096, max, 2048",
+        "65536, 512, max, 448",
+        "65536, 8192, 4096, 2048",
+    })
+    void derivesDefaultBudgetFromMachineMemory(long machine, String inner, String outer, long budget) throws Exception {
+        write("proc/meminfo", "MemTotal:       " + machine * 1024 + " kB\n");
+        write("proc/self/cgroup", "0::/outer/inner\n");
+        write("sys/fs/cgroup/outer/memory.max", bytes(outer));
+        write("sys/fs/cgroup/outer/inner/memory.max", bytes(inner));
+        assertThat(run("memory", "\"$budget\"", Map.of("memory", ""))).isEqualTo(Long.toString(budget * MEBI));
+    }
+
+    private static String bytes(String mebibytes) {
+        return (mebibytes.equals("max") ? mebibytes : Long.toString(Long.parseLong(mebibytes) * MEBI)) + "\n";
+    }
+
+    /** Options are passed to java in order, and the last one wins. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "1GiB | | -Xmx268435456 | all=1073741824,heap=268435456",
+                "1GiB | -Xmx400m | -Xmx400m | heap=419430400",
+                "256MiB | | -XX:TieredStopAtLevel=1 | all=268435456",
+                "1GiB | -XX:+UseZGC | -XX:+UseZGC | heap=268435456",
+            })
+    void theOperatorsOptionsForJavaWin(String memory, String options, String last, String told) throws Exception {
+        write("lib/jvm.options", "# a comment\n-Dshipped=true\n");
+        write("lib/shipped-plugins", "raft\nrocksdb\n");
+        Map<String, String> variables =
+                Map.of("QUOIN_JAVA_OPTS", options == null ? "" : options, "QUOIN_MEMORY", memory, "command", "");
+        String java = run("choose memory jars module-path java-options", "\"$*\"", variables, "--name=m1");
+        assertThat(java).contains("-Dshipped=true", told).endsWith("dev.quoin.server.Main --name=m1");
+        String kind = last.substring(0, last.startsWith("-Xmx") ? 4 : last.length());
+        assertThat(java.substring(java.lastIndexOf(kind))).startsWith(last);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"25, true", "25.0.3, true", "28-ea, false", "250, false"})
+    void passesInterpreterOptionOnlyToSupportingJava(String version, boolean given) throws Exception {
+        write("lib/shipped-plugins", "raft\n");
+        write("lib/jvm.options", "");
+        write("plugins/raft/raft.jar", "");
+        write("lib/aot/raft.aot", "");
+        write("jdk/release", "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"" + version + "\"\n");
+        Map<String, String> variables = Map.of("java", folder + "/jdk/bin/java", "command", "");
+        String java = run("choose memory jars module-path java-options", "\"$*\"", variables);
+        assertThat(java).contains("-XX:AOTCache=");
+        assertThat(java.contains("Tier0ProfileDelayFactor")).isEqualTo(given);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LANG", "LC_ALL"})
+    void jarsAreNamedInTheOrderOfTheirBytesAndTheLocaleIsKept(String variable) throws Exception {
+        for (String file : List.of("ab.jar", "a-c.jar", "Z.jar", "jvm.options", "training/driver.jar")) {
+            write("lib/" + file, "");
+        }
+        write("lib/shipped-plugins", "raft\nrocksdb\nlmdb\n");
+        write("plugins/raft/raft.jar", "");
+        write("plugins/rocksdb/jvm.options", "");
+        write("plugins/lmdb/lmdb.jar", "");
+        String printed =
+                run("choose jars module-path", "\"$path ${LC_ALL-none}\"", Map.of(variable, "C.UTF-8", "command", ""));
+        assertThat(printed.replace("/proc/self/fd/9/", "").replace(folder + "/", ""))
+                .isEqualTo("lib/Z.jar:lib/a-c.jar:lib/ab.jar:plugins/raft/raft.jar "
+                        + (variable.equals("LC_ALL") ? "C.UTF-8" : "none"));
+    }
+}
