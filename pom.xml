@@ -64,7 +64,10 @@
     <module>distribution</module>
     <module>tests/harness</module>
     <!-- The longest tests come first, so that a parallel build does not end with one of them alone. -->
+    <module>tests/cluster</module>
+    <module>tests/deployment</module>
     <module>tests/robustness</module>
+    <module>tests/security</module>
     <module>tests/compat</module>
     <module>modules/embedded</module>
     <module>modules/junit</module>

@@ -37,6 +37,17 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only some fixtures use these; the modules that use those fixtures have them already. -->
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-testkit</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <properties>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-tests-robustness</artifactId>
   <name>Quoin: tests: robustness</name>
-  <description>The built distribution killed, torn, filled and misused.</description>
+  <description>Single members under crashes, damaged files, full disks, overload and malformed traffic.</description>
 
   <dependencies>
     <dependency>
@@ -40,25 +40,6 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>dev.quoin</groupId>
-      <!-- only to be built before: members take it as a folder of plugins -->
-      <artifactId>quoin-log-postgres</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
@@ -66,7 +47,7 @@
   </dependencies>
 
   <properties>
-    <!-- Two classes at a time: these tests mostly wait for elections and time-outs, and take longest of all. -->
+    <!-- Two classes at a time, because these tests mostly wait for elections and timeouts. -->
     <forkCount>2</forkCount>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

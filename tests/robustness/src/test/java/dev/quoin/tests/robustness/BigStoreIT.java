@@ -6,6 +6,7 @@ import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -9,6 +9,7 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.Table;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -15,6 +15,7 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.Table;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;

@@ -6,6 +6,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.tests.harness.ApiClient;
+import dev.quoin.tests.harness.History;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.History;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.StoppedProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

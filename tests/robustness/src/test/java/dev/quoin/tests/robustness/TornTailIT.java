@@ -3,6 +3,7 @@ package dev.quoin.tests.robustness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.tests.harness.ApiClient;
+import dev.quoin.tests.harness.History;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ServerProgram;

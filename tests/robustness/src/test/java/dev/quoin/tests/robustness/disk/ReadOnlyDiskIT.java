@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.CommandResult;
+import dev.quoin.tests.harness.History;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ServerProgram;
-import dev.quoin.tests.robustness.History;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

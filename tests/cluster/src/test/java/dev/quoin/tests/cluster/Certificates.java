@@ -1,0 +1,101 @@
+package dev.quoin.tests.cluster;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.protocol.auth.Permission;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AuthEnableRequest;
+import dev.quoin.protocol.rpc.AuthRoleAddRequest;
+import dev.quoin.protocol.rpc.AuthRoleGrantPermissionRequest;
+import dev.quoin.protocol.rpc.AuthUserAddRequest;
+import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
+import dev.quoin.testkit.auth.Authority;
+import dev.quoin.tests.harness.Handshake;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+
+/** Certificates that members and clients show each other, and users by whose names the clients' are. */
+final class Certificates {
+    private static final String USER = "apiserver";
+    private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
+
+    private final Authority authority = Authority.named("ca");
+    private final Path folder;
+
+    Certificates(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Both ports of all members, which have not been started, take nobody without. */
+    void require(Members members) {
+        try {
+            Files.writeString(folder.resolve("ca.crt"), authority.pem());
+            authority.certificate("member").hosts("127.0.0.1").issue().write(folder, "member");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        String cluster = members.all().stream()
+                .map(member -> member.name() + "=" + secure(member.gate().url()))
+                .collect(Collectors.joining(","));
+        SslContext root = client("root");
+        SslContext user = client(USER);
+        for (Member member : members.all()) {
+            member.secure(root, user);
+            String clientUrl = secure(member.spec().ports().clientUrl());
+            member.spec()
+                    .flag("--initial-cluster", cluster)
+                    .flag("--initial-advertise-peer-urls", secure(member.gate().url()))
+                    .flag("--listen-peer-urls", secure(member.spec().ports().peerUrl()))
+                    .flag("--listen-client-urls", clientUrl)
+                    .flag("--advertise-client-urls", clientUrl);
+            for (String side : new String[] {"--", "--peer-"}) {
+                member.spec()
+                        .flag(side + "cert-file", folder.resolve("member.crt").toString())
+                        .flag(side + "key-file", folder.resolve("member.key").toString())
+                        .flag(side + "trusted-ca-file", folder.resolve("ca.crt").toString())
+                        .flag(side + "client-cert-auth", "true");
+            }
+        }
+    }
+
+    private static String secure(String url) {
+        return url.replace("http:", "https:");
+    }
+
+    private SslContext client(String name) {
+        return Handshake.grpc(authority.certificate(name).forClients().issue(), authority);
+    }
+
+    /** From now on the cluster asks who may do what. */
+    void enableUsers(MemberClient client) {
+        ask(client, EtcdMethods.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(USER));
+        Permission everything = Permission.newBuilder()
+                .setPermType(Permission.Type.READWRITE)
+                .setKey(ALL)
+                .setRangeEnd(ALL)
+                .build();
+        ask(
+                client,
+                EtcdMethods.AUTH_ROLE_GRANT_PERMISSION,
+                AuthRoleGrantPermissionRequest.newBuilder().setName(USER).setPerm(everything));
+        for (String name : new String[] {"root", USER}) {
+            ask(
+                    client,
+                    EtcdMethods.AUTH_USER_ADD,
+                    AuthUserAddRequest.newBuilder().setName(name).setPassword(name));
+            ask(
+                    client,
+                    EtcdMethods.AUTH_USER_GRANT_ROLE,
+                    AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name));
+        }
+        ask(client, EtcdMethods.AUTH_ENABLE, AuthEnableRequest.newBuilder());
+    }
+
+    private static void ask(MemberClient client, EtcdMethods method, Message.Builder request) {
+        client.api().call(method, request.build(), Message.class);
+    }
+}

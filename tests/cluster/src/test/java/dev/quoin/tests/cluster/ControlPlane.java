@@ -1,0 +1,127 @@
+package dev.quoin.tests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.CompactionRequest;
+import dev.quoin.protocol.rpc.CompactionResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The clients of a cluster that keeps a Kubernetes control plane: storage calls of apiservers, a lease, locks, and a
+ * watch of everything on each member.
+ */
+final class ControlPlane implements AutoCloseable {
+    private static final int APISERVERS = 3;
+    private static final int LOCK_HOLDERS = 2;
+    private static final int KEPT_REVISIONS = 500;
+
+    private final Members members;
+    private final Gaps gaps = new Gaps("requests");
+    private final Workers workers = new Workers();
+    private final Workers watching = new Workers();
+    private final List<Client> clients = new ArrayList<>();
+    private final List<Objects> objects = new ArrayList<>();
+    private final List<Watcher> watchers = new ArrayList<>();
+
+    private ControlPlane(Members members) {
+        this.members = members;
+    }
+
+    static ControlPlane on(Members members, long seed) {
+        ControlPlane plane = new ControlPlane(members);
+        long before = members.get(0).revision();
+        members.awaitRevision(before);
+        Random seeds = new Random(seed);
+        for (int i = 0; i < APISERVERS; i++) {
+            Objects own = new Objects(plane.attempts(), "pods-" + i, new Random(seeds.nextLong()));
+            plane.objects.add(own);
+            plane.workers.begin("apiserver-" + i, own::step);
+        }
+        LeasedKey leased = new LeasedKey(plane.attempts());
+        plane.workers.begin("leased", leased::step);
+        AtomicInteger holders = new AtomicInteger();
+        for (int i = 0; i < LOCK_HOLDERS; i++) {
+            LockHolder holder = new LockHolder(plane.attempts(), holders);
+            plane.workers.begin("lock-" + i, holder::step);
+        }
+        for (Member member : members.all()) {
+            Watcher watcher = new Watcher(member, before);
+            plane.watchers.add(watcher);
+            plane.watching.begin("watch " + member, watcher::watch);
+        }
+        return plane;
+    }
+
+    private Attempts attempts() {
+        Client client = new Client(members, clients.size());
+        clients.add(client);
+        return new Attempts(client, gaps);
+    }
+
+    /** The leader goes, or hands over, during this. */
+    void elect(String cause, Runnable change) {
+        gaps.begin(cause);
+        change.run();
+        gaps.taken();
+        gaps.awaitEnd();
+    }
+
+    void awaitRequests(int more) {
+        long enough = gaps.count() + more;
+        Eventually.until(more + " more requests; " + gaps.summary(), () -> {
+            check();
+            return gaps.count() >= enough;
+        });
+    }
+
+    private void check() {
+        workers.check();
+        watching.check();
+    }
+
+    /** Forgets what every watch has told long ago. */
+    void compact() {
+        long seen = watchers.stream().mapToLong(Watcher::last).min().orElseThrow();
+        if (seen > KEPT_REVISIONS) {
+            CompactionRequest request = CompactionRequest.newBuilder()
+                    .setRevision(seen - KEPT_REVISIONS)
+                    .build();
+            try (MemberClient client = members.leader().client()) {
+                client.api().call(EtcdMethods.KV_COMPACT, request, CompactionResponse.class);
+                members.awaitRevision(client.revision());
+            }
+        }
+    }
+
+    /** Ends the clients: all was answered but in elections, is there on every member, and all watches told the same. */
+    void verify() {
+        workers.close();
+        check();
+        System.out.println(gaps.summary());
+        gaps.verify();
+        long end = members.leader().revision();
+        members.requireEqualHashes(end);
+        for (Watcher watcher : watchers) {
+            Eventually.until("all events", () -> watcher.last() >= end);
+            assertThat(watcher.events()).isEqualTo(watchers.getFirst().events());
+        }
+        for (Member member : members.all()) {
+            try (MemberClient client = member.client()) {
+                objects.forEach(own -> own.verify(client));
+            }
+        }
+    }
+
+    /** The watches end with the members, which are to be closed before. */
+    @Override
+    public void close() {
+        workers.close();
+        clients.forEach(Client::close);
+        members.close();
+        watching.close();
+    }
+}

@@ -1,0 +1,145 @@
+package dev.quoin.tests.cluster;
+
+import dev.quoin.tests.harness.StoppedProcess;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Faults of a minority of the members under load, chosen at random. Each ends before the next begins. */
+final class Faults {
+    /** So few entries stay in the logs that who is left behind needs a snapshot. */
+    static final int LOG_ENTRIES = 500;
+
+    private static final int PUTS = 200;
+
+    private final Members members;
+    private final Load load;
+    private final Random random;
+    private final Map<String, Integer> counts = new TreeMap<>();
+    private long since;
+    private long termBefore;
+
+    private enum Fault {
+        KILLED,
+        PAUSED,
+        CUT_OFF,
+        LEFT_BEHIND
+    }
+
+    Faults(Members members, Load load, Random random) {
+        this.members = members;
+        this.load = load;
+        this.random = random;
+    }
+
+    /** One of them, to as many members as the others can do without, or to fewer. */
+    void next() {
+        load.awaitPuts(PUTS);
+        Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
+        List<Member> victims = new ArrayList<>(members.all());
+        Collections.shuffle(victims, random);
+        int most = (victims.size() - 1) / 2;
+        victims.subList(1 + random.nextInt(most), victims.size()).clear();
+        Member leader = members.leader();
+        String what = victims + " " + fault + ", led by " + leader;
+        System.out.println(what);
+        counts.merge(fault.toString(), 1, Integer::sum);
+        if (victims.contains(leader)) {
+            load.gap(what);
+            strike(fault, victims, () -> {
+                load.awaitGapEnd();
+                remember();
+            });
+        } else {
+            remember();
+            strike(fault, victims, () -> {});
+        }
+        load.awaitPuts(PUTS);
+        if (members.term() > termBefore) {
+            load.excuse(what, since);
+            System.out.println("an election that nobody had asked for:\n" + elections());
+        }
+    }
+
+    /** Returns how often each fault has struck, and which kind has sent snapshots to which. */
+    Map<String, Integer> counts() {
+        return counts;
+    }
+
+    private void countSnapshot(Member started) {
+        if (started.timesLogged("receiving snapshot") + started.timesLogged("applied snapshot") > 0) {
+            String way = members.leader().spec().program().kind() + " to "
+                    + started.spec().program().kind();
+            counts.merge("snapshot from " + way, 1, Integer::sum);
+        }
+    }
+
+    /** From now on the leader may stay. */
+    private void remember() {
+        since = System.nanoTime();
+        termBefore = members.term();
+    }
+
+    private String elections() {
+        return members.all().stream()
+                .flatMap(member -> member.node().log().soFar().stream()
+                        .filter(line -> line.contains(" at term ") || line.contains("quorum"))
+                        .map(line -> member + " " + line))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private void strike(Fault fault, List<Member> victims, Runnable election) {
+        switch (fault) {
+            case KILLED -> {
+                victims.forEach(Member::kill);
+                election.run();
+                load.awaitPuts(PUTS);
+                start(victims);
+            }
+            case LEFT_BEHIND -> {
+                victims.forEach(Member::stop);
+                election.run();
+                load.awaitPuts(3 * LOG_ENTRIES);
+                start(victims);
+            }
+            case PAUSED -> {
+                victims.forEach(Member::retire);
+                List<StoppedProcess> paused = victims.stream()
+                        .map(victim -> StoppedProcess.of(victim.node()))
+                        .toList();
+                election.run();
+                load.awaitPuts(PUTS);
+                paused.forEach(StoppedProcess::close);
+                awaitBack(victims);
+            }
+            case CUT_OFF -> {
+                victims.forEach(Member::retire);
+                victims.forEach(victim -> victim.gate().cut());
+                election.run();
+                load.awaitPuts(PUTS);
+                victims.forEach(victim -> victim.gate().heal());
+                awaitBack(victims);
+            }
+        }
+    }
+
+    private void start(List<Member> victims) {
+        victims.forEach(Member::launch);
+        victims.forEach(victim -> victim.awaitReady(Eventually.PATIENCE));
+        victims.forEach(this::countSnapshot);
+    }
+
+    private void awaitBack(List<Member> victims) {
+        long now = members.up().getFirst().revision();
+        victims.forEach(victim -> {
+            Eventually.until(victim + " catches up", () -> victim.revision() >= now);
+            // In the language of etcd a member hears the others on connections of its own, and speaks on theirs.
+            Eventually.until(victim + " reaches the leader", victim::readsLinearizably);
+            victim.resume();
+        });
+    }
+}

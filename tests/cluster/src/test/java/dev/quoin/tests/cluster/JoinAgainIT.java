@@ -1,0 +1,54 @@
+package dev.quoin.tests.cluster;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A member joins although something goes wrong on its way in. */
+class JoinAgainIT {
+    private static final int SIZE = 3;
+
+    @TempDir
+    Path folder;
+
+    /** Its data names it then, but nobody else. */
+    @Test
+    void whoJoinsMayDieBeforeItKnowsAnybody() {
+        try (Members members = Members.start(folder, SIZE)) {
+            members.leader();
+            Member joining = new Membership(members).add(false);
+            members.joined(joining);
+            joining.gate().cut();
+            joining.launch();
+            Eventually.until(
+                    "it has found out who it is",
+                    () -> joining.node().log().soFar().stream().anyMatch(line -> line.contains("started remote peer")));
+            joining.kill();
+            joining.gate().heal();
+            joining.start();
+            members.requireEqualHashes(members.get(0).revision());
+        }
+    }
+
+    @Test
+    void whoJoinsWaitsForMembersThatAreSlowToAnswer() {
+        try (Members members = Members.start(folder, SIZE)) {
+            members.leader();
+            Member joining = new Membership(members).add(false);
+            members.joined(joining);
+            members.others(joining).forEach(member -> member.gate().cut());
+            joining.spec().flag("--grpc-peer-call-timeout", "200ms");
+            joining.launch();
+            Eventually.until("nobody has answered in time", () -> unanswered(joining) > SIZE);
+            members.others(joining).forEach(member -> member.gate().heal());
+            joining.awaitReady();
+            members.requireEqualHashes(members.get(0).revision());
+        }
+    }
+
+    private static long unanswered(Member joining) {
+        return joining.node().log().soFar().stream()
+                .filter(line -> line.contains("failed to get cluster response"))
+                .count();
+    }
+}

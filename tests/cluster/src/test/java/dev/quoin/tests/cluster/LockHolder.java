@@ -1,0 +1,57 @@
+package dev.quoin.tests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.quoin.protocol.lock.LockRequest;
+import dev.quoin.protocol.lock.LockResponse;
+import dev.quoin.protocol.lock.UnlockRequest;
+import dev.quoin.protocol.lock.UnlockResponse;
+import dev.quoin.protocol.method.EtcdMethods;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Takes a lock that others want too, and gives it back. */
+final class LockHolder {
+    private static final ByteString NAME = ByteString.copyFromUtf8("lock");
+
+    private final Attempts attempts;
+    private final AtomicInteger holders;
+
+    /** Its end takes along what came of a request without an answer. */
+    private long lease;
+
+    /** @param holders how many of all hold the lock */
+    LockHolder(Attempts attempts, AtomicInteger holders) {
+        this.attempts = attempts;
+        this.holders = holders;
+    }
+
+    void step() {
+        if (lease == 0) {
+            lease = attempts.ask(LeasedKey::grant).orElse(0L);
+            if (lease != 0) {
+                attempts.ask(this::lock).ifPresent(this::hold);
+            }
+        } else if (attempts.ask(member -> LeasedKey.revoke(member, lease)).isPresent()) {
+            lease = 0;
+        }
+    }
+
+    private void hold(ByteString key) {
+        assertThat(holders.incrementAndGet()).as("holders of one lock").isEqualTo(1);
+        holders.decrementAndGet();
+        UnlockRequest request = UnlockRequest.newBuilder().setKey(key).build();
+        Optional<UnlockResponse> unlocked =
+                attempts.ask(member -> member.api().call(EtcdMethods.LOCK_UNLOCK, request, UnlockResponse.class));
+        unlocked.ifPresent(answer -> assertThat(answer.hasHeader()).isTrue());
+    }
+
+    private ByteString lock(MemberClient member) {
+        LockRequest request =
+                LockRequest.newBuilder().setName(NAME).setLease(lease).build();
+        return member.api()
+                .call(EtcdMethods.LOCK_LOCK, request, LockResponse.class)
+                .getKey();
+    }
+}

@@ -1,0 +1,123 @@
+package dev.quoin.tests.cluster;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.ServerProgram;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Etcds become Quoins one after the other, and etcds again, while a Kubernetes control plane works with them: requests
+ * fail in elections only, nothing acknowledged is lost, and after each step the hashes are equal. Needs an etcd.
+ *
+ * <p>{@code -Dquoin.migration.etcds=/a:/b:/c} names the folders of three etcds, whose minor versions may differ by one;
+ * {@code -Dquoin.migration.members=3} says how many of them are exchanged, and {@code -Dquoin.migration.requests=10000}
+ * for how many requests each kind leads after a step.
+ */
+class MigrationIT {
+    private static final int EXCHANGED = Integer.getInteger("quoin.migration.members", 1);
+    private static final int REQUESTS = Integer.getInteger("quoin.migration.requests", 200);
+    private static final long SEED = Long.getLong("quoin.migration.seed", new Random().nextLong());
+    private static final String FOLDERS = System.getProperty("quoin.migration.etcds", "");
+
+    @TempDir
+    Path folder;
+
+    private List<Peer> etcds;
+
+    @BeforeEach
+    void findEtcds() {
+        assumeTrue(Peer.find().isPresent(), Peer.missing());
+        etcds = FOLDERS.isEmpty()
+                ? Collections.nCopies(3, Peer.require())
+                : Arrays.stream(FOLDERS.split(File.pathSeparator))
+                        .map(bin -> new Peer(Path.of(bin)))
+                        .toList();
+    }
+
+    @Test
+    void underAControlPlane() {
+        try (Members members = members().start()) {
+            thereAndBack(members);
+        }
+    }
+
+    @Test
+    void withCertificatesAndUsers() {
+        Certificates certificates = new Certificates(folder);
+        try (Members members = members()) {
+            certificates.require(members);
+            members.start();
+            try (MemberClient client = members.leader().client()) {
+                certificates.enableUsers(client);
+            }
+            thereAndBack(members);
+        }
+    }
+
+    private Members members() {
+        return Members.founders(folder, etcds.stream().map(Peer::server).toList());
+    }
+
+    private void thereAndBack(Members members) {
+        System.out.println("-Dquoin.migration.seed=" + SEED);
+        Exchange exchange = new Exchange(
+                etcds.stream().map(Peer::version).sorted().findFirst().orElseThrow());
+        try (ControlPlane plane = ControlPlane.on(members, SEED)) {
+            step(members, plane);
+            for (int i = 0; i < EXCHANGED; i++) {
+                exchange(members, plane, exchange, members.get(i), ServerProgram.underTest());
+            }
+            for (int i = 0; i < EXCHANGED; i++) {
+                exchange(members, plane, exchange, members.get(i), etcds.get(i).server());
+            }
+            plane.verify();
+        }
+    }
+
+    private static void exchange(
+            Members members, ControlPlane plane, Exchange exchange, Member member, ServerProgram by) {
+        if (members.leader() == member) {
+            plane.elect("end of the leader " + member, member::stop);
+        } else {
+            member.stop();
+        }
+        exchange.replace(member, by);
+        member.start();
+        step(members, plane);
+        System.out.println(member + " is " + by + ", equal hashes");
+    }
+
+    /** Each kind leads for a while, and all have the same. */
+    private static void step(Members members, ControlPlane plane) {
+        for (ServerProgram.Kind kind : ServerProgram.Kind.values()) {
+            members.all().stream()
+                    .filter(member -> member.spec().program().kind() == kind)
+                    .findFirst()
+                    .ifPresent(member -> lead(members, plane, member));
+        }
+        members.requireEqualHashes(members.leader().revision());
+        plane.compact();
+    }
+
+    private static void lead(Members members, ControlPlane plane, Member next) {
+        Member leader = members.leader();
+        if (leader != next) {
+            plane.elect("handover from " + leader + " to " + next, () -> {
+                try (MemberClient client = leader.client()) {
+                    Membership.moveLeader(client, next.id());
+                }
+                Eventually.until(next + " leads", () -> members.leader() == next);
+            });
+        }
+        plane.awaitRequests(REQUESTS);
+    }
+}

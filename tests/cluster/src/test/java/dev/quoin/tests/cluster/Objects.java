@@ -1,0 +1,155 @@
+package dev.quoin.tests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.quoin.protocol.mvcc.KeyValue;
+import dev.quoin.protocol.rpc.TxnResponse;
+import dev.quoin.tests.harness.kubernetes.ApiserverStorage;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * An apiserver's calls on objects that nobody else changes: it creates, gets, lists, updates and deletes them, by the
+ * revisions that it knows. So it notices whatever was acknowledged and is not there.
+ */
+final class Objects {
+    private static final int MOST = 200;
+    private static final int PAGE = 50;
+    private static final String DELETED = "";
+
+    private final Attempts attempts;
+    private final String prefix;
+    private final Random random;
+    private final TreeMap<String, Known> known = new TreeMap<>();
+
+    /** Creations without an answer, whose objects may come at any time. */
+    private final Set<String> perhaps = new HashSet<>();
+
+    private long number;
+
+    /** @param open what changes without an answer would make of it */
+    private record Known(long revision, String value, Set<String> open) {
+        Known(long revision, String value) {
+            this(revision, value, new HashSet<>());
+        }
+    }
+
+    Objects(Attempts attempts, String name, Random random) {
+        this.attempts = attempts;
+        this.prefix = "/registry/" + name + "/";
+        this.random = random;
+    }
+
+    void step() {
+        int dice = random.nextInt(100);
+        if (known.isEmpty() || dice < 25 && known.size() < MOST) {
+            create();
+        } else if (dice < 60) {
+            update(any());
+        } else if (dice < 70) {
+            delete(any());
+        } else if (dice < 98) {
+            String name = any();
+            attempts.ask(member -> storage(member).get(name)).ifPresent(answer -> seen(name, answer.getKvsList()));
+        } else {
+            attempts.ask(member -> storage(member).list(prefix, PAGE)).ifPresent(this::verify);
+        }
+    }
+
+    /** What a member has is what was acknowledged. */
+    void verify(MemberClient member) {
+        verify(storage(member).list(prefix, PAGE));
+    }
+
+    private static ApiserverStorage storage(MemberClient member) {
+        return new ApiserverStorage(member.api());
+    }
+
+    private String any() {
+        return known.keySet().stream()
+                .skip(random.nextInt(known.size()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String value() {
+        return number++ + "v".repeat(random.nextInt(2000));
+    }
+
+    private void create() {
+        String name = prefix + number++;
+        String value = value();
+        Optional<TxnResponse> answer = attempts.ask(member -> storage(member).create(name, bytes(value), 0));
+        if (answer.isEmpty()) {
+            perhaps.add(name);
+        } else {
+            assertThat(answer.get().getSucceeded()).as("creation of " + name).isTrue();
+            known.put(name, new Known(answer.get().getHeader().getRevision(), value));
+        }
+    }
+
+    private void update(String name) {
+        Known before = known.get(name);
+        String value = value();
+        Optional<TxnResponse> answer =
+                attempts.ask(member -> storage(member).update(name, before.revision, bytes(value)));
+        if (changed(name, value, answer)) {
+            known.put(name, new Known(answer.orElseThrow().getHeader().getRevision(), value));
+        }
+    }
+
+    private void delete(String name) {
+        long revision = known.get(name).revision;
+        if (changed(name, DELETED, attempts.ask(member -> storage(member).delete(name, revision)))) {
+            known.remove(name);
+        }
+    }
+
+    private boolean changed(String name, String value, Optional<TxnResponse> answer) {
+        if (answer.isEmpty()) {
+            known.get(name).open.add(value);
+            return false;
+        }
+        if (!answer.get().getSucceeded()) {
+            seen(name, answer.get().getResponses(0).getResponseRange().getKvsList());
+        }
+        return answer.get().getSucceeded();
+    }
+
+    private void verify(List<KeyValue> all) {
+        TreeMap<String, KeyValue> there = new TreeMap<>();
+        all.forEach(kv -> there.put(kv.getKey().toStringUtf8(), kv));
+        for (String name : List.copyOf(known.keySet())) {
+            seen(name, Optional.ofNullable(there.remove(name)).stream().toList());
+        }
+        assertThat(perhaps).containsAll(there.keySet());
+    }
+
+    /** An object is as it was acknowledged, or as a change without an answer made it. */
+    private void seen(String name, List<KeyValue> found) {
+        Known before = known.get(name);
+        String value = found.isEmpty() ? DELETED : found.getFirst().getValue().toStringUtf8();
+        long revision = found.isEmpty() ? 0 : found.getFirst().getModRevision();
+        if (revision == before.revision) {
+            assertThat(value).as(name).isEqualTo(before.value);
+            return;
+        }
+        assertThat(before.open)
+                .as(name + " at revision " + revision + ", acknowledged at " + before.revision)
+                .contains(value);
+        if (found.isEmpty()) {
+            known.remove(name);
+        } else {
+            known.put(name, new Known(revision, value));
+        }
+    }
+
+    private static ByteString bytes(String text) {
+        return ByteString.copyFromUtf8(text);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.quoin.tests.cluster;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.quoin.tests.harness.postgres.PostgresPrograms;
+import dev.quoin.tests.harness.postgres.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three members keep their log in PostgreSQL. Under load, the member that ends leases is killed, then the primary, and
+ * the synchronous standby takes over: nothing is lost, and no read is too old. {@code -Dquoin.postgres.kills=50} does
+ * it so often. Needs PostgreSQL.
+ */
+class PostgresLogIT {
+    private static final int KILLS = Integer.getInteger("quoin.postgres.kills", 1);
+    private static final Path PLUGINS = Path.of("../../modules/log-postgres/target/plugin");
+    private static final String STANDBY = "standby";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void losesNothing() throws IOException {
+        assumeTrue(PostgresPrograms.find().isPresent(), PostgresPrograms.missing());
+        PostgresPrograms programs = PostgresPrograms.find().orElseThrow();
+        try (PostgresServer one = PostgresServer.primary(programs, Map.of("synchronous_standby_names", STANDBY));
+                PostgresServer other = one.standby(STANDBY);
+                Members members = start(one.endpoint() + "," + other.endpoint());
+                Load load = Load.on(members)) {
+            for (int kill = 0; kill < KILLS; kill++) {
+                long begun = System.nanoTime();
+                long term = members.term();
+                LeaderLossIT.killAndRestart(members, 1, load);
+                failOver(kill % 2 == 0 ? one : other, kill % 2 == 0 ? other : one, members, load);
+                load.awaitPuts(100);
+                if (members.term() > term + 1) {
+                    // A living leader that is relieved refuses its writes under way.
+                    load.excuse("a change of the leader that nobody had asked for", begun);
+                }
+            }
+            load.verify();
+        }
+    }
+
+    private Members start(String hosts) throws IOException {
+        Path password = Files.writeString(folder.resolve("password"), PostgresServer.PASSWORD);
+        return Members.founders(folder, 3)
+                .each(spec -> spec.flag("--plugin-dir", PLUGINS.toAbsolutePath().toString())
+                        .flag("--consensus", "shared-log")
+                        .flag("--log", "postgres")
+                        .flag("--postgres-url", "jdbc:postgresql://" + hosts + "/postgres")
+                        .flag("--postgres-user", PostgresServer.USER)
+                        .flag("--postgres-password-file", password.toString()))
+                .start();
+    }
+
+    /** Each member finds the new primary by itself, so requests may fail until the last one has. */
+    private static void failOver(PostgresServer primary, PostgresServer standby, Members members, Load load) {
+        long killed = System.nanoTime();
+        primary.kill();
+        standby.promote();
+        primary.follow(standby, STANDBY);
+        members.all().forEach(member -> Eventually.until(member + " finds the primary", member::readsLinearizably));
+        load.excuse("kill of the primary", killed);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.quoin.tests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.tests.harness.CommandResult;
+import dev.quoin.tests.harness.ServerProgram;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Clusters of earlier versions are upgraded one member after the other while clients write. {@code -Dquoin.former=…}
+ * names distributions that {@code tests/cluster/former} has built, separated as in a path;
+ * {@code -Dquoin.former.backends=…} the backends.
+ */
+class UpgradeIT {
+    private static final List<Path> FORMER = Arrays.stream(
+                    System.getProperty("quoin.former", "").split(File.pathSeparator))
+            .filter(text -> !text.isEmpty())
+            .map(Path::of)
+            .toList();
+    private static final List<String> BACKENDS =
+            List.of(System.getProperty("quoin.former.backends", "rocksdb").split(","));
+    private static final int SIZE = 3;
+    private static final int PUTS = 200;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void thereIsSomethingToUpgrade() {
+        Assumptions.assumeFalse(
+                FORMER.isEmpty(),
+                "no former distribution: build one with tests/cluster/former, and name it with" + " -Dquoin.former");
+        assertThat(FORMER)
+                .allSatisfy(path -> assertThat(path.resolve("bin/quoin")).isExecutable());
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("cases")
+    void oneMemberAfterTheOther(Path former, String backend) {
+        ServerProgram today = ServerProgram.underTest();
+        try (Members members = Members.founders(folder, SIZE)
+                        .each(spec -> spec.program(ServerProgram.quoin(former)).flag("--backend", backend))
+                        .start();
+                Load load = Load.on(members, members.get(0).revision())) {
+            for (Member member : members.all()) {
+                replace(member, today, load);
+                members.requireEqualHashes(member.revision());
+            }
+            load.verify();
+            // Later releases know the rules of table format 3.
+            if (former.toString().contains("2faccaae")) {
+                isRefusedBy(former, members.get(0));
+            }
+        }
+    }
+
+    /** The former version would go on by its own rules. */
+    private static void isRefusedBy(Path former, Member member) {
+        Eventually.until(
+                "the cluster's state is not for former versions any more",
+                () -> member.node().log().soFar().stream()
+                        .anyMatch(line -> line.contains("earlier versions of Quoin cannot open its data")));
+        member.stop();
+        CommandResult start =
+                member.spec().program(ServerProgram.quoin(former)).command().run("", PATIENCE);
+        assertThat(start.exitCode()).isEqualTo(1);
+        assertThat(start.errors()).contains("the data has format 3, but this version reads format 2");
+    }
+
+    private static void replace(Member member, ServerProgram by, Load load) {
+        load.gap("upgrade of " + member);
+        member.stop();
+        load.awaitGapEnd();
+        load.awaitPuts(PUTS);
+        member.spec().program(by);
+        member.start();
+        load.awaitPuts(PUTS);
+    }
+
+    static Stream<Arguments> cases() {
+        return FORMER.stream().flatMap(former -> BACKENDS.stream().map(backend -> Arguments.of(former, backend)));
+    }
+}

@@ -1,0 +1,2 @@
+/** Members of a new cluster that find each other in another cluster. */
+package dev.quoin.tests.cluster.discovery;

@@ -1,0 +1,35 @@
+package dev.quoin.tests.deployment;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.quoin.tests.harness.Command;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The alerts fire when they should, and only then. Needs Prometheus's {@code promtool} on {@code PATH}. */
+class AlertsIT {
+    private static final String CASES = "alerts-test.yaml";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theyFireWhenTheyShould() throws IOException {
+        String promtool = OnPath.find("promtool").map(Path::toString).orElse("");
+        assumeTrue(!promtool.isEmpty(), "no promtool on PATH: the alerts are not tried");
+        Files.copy(Image.DEPLOY.resolve("monitoring/alerts.yaml"), folder.resolve("alerts.yaml"));
+        try (InputStream cases = Objects.requireNonNull(AlertsIT.class.getResourceAsStream(CASES))) {
+            Files.copy(cases, folder.resolve(CASES));
+        }
+        new Command(List.of(promtool, "test", "rules", folder.resolve(CASES).toString()))
+                .run("", Duration.ofMinutes(1))
+                .expectSuccess();
+    }
+}

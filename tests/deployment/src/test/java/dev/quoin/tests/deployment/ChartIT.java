@@ -1,0 +1,62 @@
+package dev.quoin.tests.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.quoin.tests.harness.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The manifests whose members the other tests start are what Helm makes of the chart. {@code -Dquoin.page.write=true}
+ * writes them anew. Needs a {@code helm} on {@code PATH}.
+ */
+class ChartIT {
+    private static final Path CHART = Image.DEPLOY.resolve("kubernetes/chart");
+    private static final Path RENDERED = Image.DEPLOY.resolve("kubernetes/statefulset.yaml");
+    private static final String HEAD =
+            "# Helm makes these manifests of deploy/kubernetes/chart: helm template quoin chart\n";
+
+    @Test
+    void theManifestsAreThoseOfTheChart() throws IOException {
+        String made = render();
+        if (Boolean.getBoolean("quoin.page.write")) {
+            Files.writeString(RENDERED, HEAD + made.replaceAll("\n+---", "\n---"));
+        }
+        assertThat(Files.readString(RENDERED)).startsWith(HEAD);
+        assertThat(Manifest.documents(Files.readString(RENDERED)))
+                .containsExactlyInAnyOrderElementsOf(Manifest.documents(made));
+    }
+
+    /** Another name, size and disk, and flags of the operator's. */
+    @Test
+    void theValuesReachTheManifests() {
+        List<Map<String, Object>> documents = Manifest.documents(render(
+                "--set=replicas=5", "--set=storage.className=fast", "--set=flags={--auto-compaction-retention=8h}"));
+        Manifest set = new Manifest(documents.stream()
+                .filter(document -> "StatefulSet".equals(document.get("kind")))
+                .findFirst()
+                .orElseThrow());
+        assertThat(set.section("spec")).containsEntry("replicas", 5);
+        assertThat(set.section("spec").toString()).contains("storageClassName=fast");
+        assertThat(set.command())
+                .contains("--auto-compaction-retention=8h")
+                .anyMatch(word -> word.endsWith(",quoin-4=https://quoin-4.quoin:2380"));
+    }
+
+    private static String render(String... values) {
+        String helm = OnPath.find("helm").map(Path::toString).orElse("");
+        assumeTrue(!helm.isEmpty(), "no helm on PATH: the manifests are not compared with the chart");
+        return new Command(Stream.concat(Stream.of(helm, "template", "quoin", CHART.toString()), Stream.of(values))
+                        .toList())
+                .run("", Duration.ofMinutes(1))
+                .expectSuccess()
+                .text();
+    }
+}

@@ -1,0 +1,135 @@
+package dev.quoin.tests.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.quoin.tests.deployment.manual.Page;
+import dev.quoin.tests.harness.BackgroundCommand;
+import dev.quoin.tests.harness.Peer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * On two of three control plane nodes a Quoin takes the place of etcd, and on one of them the etcd comes back: by the
+ * commands in docs/migration.md, which migrate-cluster prints too. Needs an etcd.
+ */
+class EtcdExchangeIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final int NODES = 3;
+
+    private final BackgroundCommand[] running = new BackgroundCommand[NODES + 1];
+
+    @TempDir
+    private Path folder;
+
+    private Peer peer;
+    private StaticPod pod;
+    private RunningMembers etcds;
+    private RunningMembers quoins;
+
+    @BeforeEach
+    void start() throws Exception {
+        assumeTrue(Peer.find().isPresent(), Peer.missing());
+        peer = Peer.require();
+        pod = new StaticPod(folder);
+        etcds = new RunningMembers(peer.bin());
+        quoins = new RunningMembers(Image.in(folder.resolve("image")).programs());
+        for (int node = 1; node <= NODES; node++) {
+            followManifest(node);
+        }
+        for (int node = 1; node <= NODES; node++) {
+            pod.awaitReady(node, etcds);
+        }
+    }
+
+    @AfterEach
+    void end() {
+        if (quoins != null) {
+            quoins.close();
+            etcds.close();
+        }
+    }
+
+    @Test
+    void nodeAfterNodeAndOneBack() throws Exception {
+        List<String> there = commands("quoinutl import");
+        List<String> back = commands("quoinutl export").stream()
+                .map(command -> command.replace("--etcd-version 3.6", "--etcd-version " + peer.version()))
+                .toList();
+        ask(1, "put", "greeting", "hello");
+        assertPrinted(there, "--to=quoin");
+        for (int node = 1; node <= 2; node++) {
+            follow(there, node);
+            pod.awaitReady(node, quoins);
+        }
+        assertPrinted(back, "--to=etcd");
+        follow(back, 2);
+        pod.awaitReady(2, etcds);
+        assertThat(ask(2, "get", "greeting", "--consistency=s", "--print-value-only"))
+                .isEqualTo("hello\n");
+    }
+
+    /** Those of the page's block that has one of them. */
+    private static List<String> commands(String one) throws IOException {
+        return Page.of("migration").section("With kubeadm").stream()
+                .map(step -> step.commands())
+                .filter(commands -> commands.stream().anyMatch(command -> command.startsWith(one)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The images have tags of their own. */
+    private void assertPrinted(List<String> commands, String to) {
+        assertThat(ask(3, "migrate-cluster", "--kubeadm", "--check", to).lines().map(String::strip))
+                .containsSubsequence(commands.stream()
+                        .map(command -> command.replaceFirst("(image: quoin:)[^|]*", "$1TAG"))
+                        .toList());
+    }
+
+    private void follow(List<String> commands, int node) throws IOException {
+        for (String command : commands) {
+            quoins.command(List.of("sh", "-c", pod.here(node, command)))
+                    .run("", PATIENCE)
+                    .expectSuccess();
+            followManifest(node);
+        }
+    }
+
+    /** Starts or ends a node's pod, as the kubelet does when the manifest comes or goes. */
+    private void followManifest(int node) throws IOException {
+        if (running[node] != null && !pod.isWanted(node)) {
+            running[node].end();
+            running[node] = null;
+        } else if (running[node] == null && pod.isWanted(node)) {
+            running[node] = (pod.isQuoin(node) ? quoins : etcds).start(command(node), Map.of());
+        }
+    }
+
+    /** For an etcd of 3.5, the manifest says which flags kubeadm writes in place of others. */
+    private List<String> command(int node) throws IOException {
+        List<String> words = new ArrayList<>(pod.command(node));
+        if (peer.version().equals("3.5")) {
+            words.removeIf(word -> word.startsWith("--feature-gates") || word.startsWith("--watch-progress"));
+            words.addAll(StaticPod.flagsOf35());
+        }
+        return words;
+    }
+
+    private String ask(int node, String... words) {
+        List<String> command =
+                new ArrayList<>(List.of("quoinctl", "--endpoints=https://127.0.0.1:" + pod.client(node)));
+        command.addAll(pod.credentials());
+        // Machines that run tests can be slow.
+        command.addAll(List.of("--dial-timeout=1m", "--command-timeout=1m"));
+        command.addAll(List.of(words));
+        return quoins.command(command).run("", PATIENCE).expectSuccess().text();
+    }
+}

@@ -1,0 +1,70 @@
+package dev.quoin.tests.deployment;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.StreamSupport;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/** A manifest of Kubernetes, as far as a machine without Kubernetes can follow it. */
+record Manifest(Map<String, Object> document) {
+    /** Reads the first document of a kind. */
+    static Manifest of(Path file, String kind) throws IOException {
+        return documents(Files.readString(file)).stream()
+                .filter(document -> kind.equals(document.get("kind")))
+                .findFirst()
+                .map(Manifest::new)
+                .orElseThrow(() -> new AssertionError("no " + kind + " in " + file));
+    }
+
+    /** All documents of a text. */
+    static List<Map<String, Object>> documents(String text) {
+        Load load = new Load(LoadSettings.builder().build());
+        return StreamSupport.stream(load.loadAllFromString(text).spliterator(), false)
+                .map(Manifest::map)
+                .toList();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Map<String, Object> map(Object value) {
+        return (Map<String, Object>) value;
+    }
+
+    /** The section of this name at the top. */
+    Map<String, Object> section(String name) {
+        return map(document.get(name));
+    }
+
+    private Map<String, Object> container() {
+        Map<String, Object> spec = section("spec");
+        Map<String, Object> pod =
+                spec.containsKey("template") ? map(map(spec.get("template")).get("spec")) : spec;
+        return map(((List<?>) pod.get("containers")).getFirst());
+    }
+
+    /** The command line of the container. */
+    @SuppressWarnings("unchecked")
+    List<String> command() {
+        return (List<String>) container().get("command");
+    }
+
+    /** The variables of the container that have a value in the manifest. */
+    Map<String, String> variables() {
+        Map<String, String> variables = new LinkedHashMap<>();
+        for (Object entry : (List<?>) container().get("env")) {
+            if (map(entry).get("value") instanceof String value) {
+                variables.put(String.valueOf(map(entry).get("name")), value);
+            }
+        }
+        return variables;
+    }
+
+    /** The path that a probe asks for. */
+    String probe(String name) {
+        return String.valueOf(map(map(container().get(name)).get("httpGet")).get("path"));
+    }
+}

@@ -1,0 +1,126 @@
+package dev.quoin.tests.deployment;
+
+import dev.quoin.testkit.auth.Authority;
+import dev.quoin.tests.harness.BackgroundCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Pods of the StatefulSet in {@code deploy/}: each is a process with folders in the place of its volumes. Names,
+ * certificates, variables and the start script are those of the manifests.
+ */
+final class Pods implements AutoCloseable {
+    private static final Path MANIFESTS = Image.DEPLOY.resolve("kubernetes/statefulset.yaml");
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int METRICS = 2381;
+    private static final int MOST = 4;
+
+    private final Manifest set = Manifest.of(MANIFESTS, "StatefulSet");
+    private final Map<String, BackgroundCommand> running = new LinkedHashMap<>();
+    private final Addresses addresses;
+    private final RunningMembers members;
+    private final Path folder;
+
+    /** @param folder where volumes and mounted files lie */
+    Pods(Image image, Path folder) throws IOException {
+        this.folder = folder;
+        members = new RunningMembers(image.programs());
+        Map<String, String> names = IntStream.range(0, MOST)
+                .mapToObj(i -> "quoin-" + i)
+                .collect(Collectors.toMap(pod -> pod, pod -> pod + ".quoin"));
+        addresses = new Addresses(names);
+        Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost " + String.join(" ", names.values()) + "\n");
+        Path script = Files.createDirectories(folder.resolve("etc/start"));
+        for (Map.Entry<String, Object> file :
+                Manifest.of(MANIFESTS, "ConfigMap").section("data").entrySet()) {
+            Files.writeString(script.resolve(file.getKey()), String.valueOf(file.getValue()));
+        }
+        issue(Files.createDirectories(folder.resolve("etc/tls")));
+    }
+
+    /** Does what cert-manager does with the manifest of a certificate. */
+    private static void issue(Path secret) throws IOException {
+        Map<String, Object> wanted = Manifest.of(MANIFESTS, "Certificate").section("spec");
+        Authority authority = Authority.named("quoin-ca");
+        String[] hosts = Stream.of("dnsNames", "ipAddresses")
+                .flatMap(key -> ((List<?>) wanted.get(key)).stream())
+                .map(String::valueOf)
+                .toArray(String[]::new);
+        authority
+                .certificate(String.valueOf(wanted.get("commonName")))
+                .hosts(hosts)
+                .issue()
+                .write(secret, "tls");
+        Files.writeString(secret.resolve("ca.crt"), authority.pem());
+    }
+
+    void start(String pod) {
+        running.put(
+                pod,
+                members.start(
+                        set.command().stream().map(word -> here(pod, word)).toList(), variables(pod)));
+    }
+
+    /** Waits until Kubernetes would call it started and alive. */
+    void awaitReady(String pod) throws InterruptedException {
+        int port = addresses.port(pod, "0.0.0.0", METRICS);
+        members.awaitOk(port, set.probe("startupProbe"));
+        members.awaitOk(port, set.probe("livenessProbe"));
+    }
+
+    /** Ends a pod and starts it again with an empty volume. */
+    void loseVolume(String pod) throws IOException {
+        running.get(pod).end();
+        try (Stream<Path> files = Files.walk(folder.resolve(pod))) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+        start(pod);
+    }
+
+    /** What a command prints that runs in a pod, as by {@code kubectl exec}. */
+    String run(String pod, String command) {
+        var there = members.command(List.of("sh", "-c", command));
+        variables(pod).forEach(there::with);
+        // Machines that run tests can be slow.
+        there.with("ETCDCTL_DIAL_TIMEOUT", "1m").with("ETCDCTL_COMMAND_TIMEOUT", "1m");
+        return there.run("", PATIENCE).expectSuccess().text();
+    }
+
+    private Map<String, String> variables(String pod) {
+        Map<String, String> variables = new LinkedHashMap<>();
+        set.variables().forEach((name, value) -> variables.put(name, here(pod, value)));
+        variables.put("POD_NAME", pod);
+        variables.put("QUOIN_JAVA_OPTS", "-Djdk.net.hosts.file=" + folder.resolve("hosts"));
+        return variables;
+    }
+
+    private String here(String pod, String text) {
+        return addresses.onLoopback(
+                pod,
+                text.replace("$(POD_NAME)", pod)
+                        .replace("/var/lib/quoin", folder.resolve(pod).toString())
+                        .replace("/etc/quoin", folder.resolve("etc").toString()));
+    }
+
+    /** What each has written on standard error. */
+    List<String> errors(String pod) {
+        return new ArrayList<>(running.get(pod).errors().soFar());
+    }
+
+    @Override
+    public void close() {
+        members.close();
+    }
+}

@@ -1,0 +1,83 @@
+package dev.quoin.tests.deployment;
+
+import dev.quoin.tests.harness.BackgroundCommand;
+import dev.quoin.tests.harness.Command;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Members that were started by nothing but a command line and variables. */
+class RunningMembers implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    private final Path programs;
+    private final List<BackgroundCommand> running = new ArrayList<>();
+    private final HttpClient client = HttpClient.newHttpClient();
+
+    /** @param programs the folder where the first word of a command line is looked for */
+    RunningMembers(Path programs) {
+        this.programs = programs;
+    }
+
+    BackgroundCommand start(List<String> words, Map<String, String> variables) {
+        Command command = command(words);
+        variables.forEach(command::with);
+        running.add(command.background());
+        return running.getLast();
+    }
+
+    /** A command line in the image, whose programs come before those of the machine. */
+    Command command(List<String> words) {
+        List<String> whole = new ArrayList<>(words);
+        Path program = programs.resolve(words.getFirst());
+        if (Files.exists(program)) {
+            whole.set(0, program.toString());
+        }
+        return new Command(whole).with("PATH", programs + ":" + System.getenv("PATH"));
+    }
+
+    /** How a member is seen by others, with blanks between the words. */
+    String commandLine(int member) throws IOException {
+        return Files.readString(Path.of("/proc/" + running.get(member).pid() + "/cmdline"))
+                .replace('\0', ' ');
+    }
+
+    /** Asks until the answer is 200. */
+    void awaitOk(int port, String path) throws InterruptedException {
+        URI page = URI.create("http://127.0.0.1:" + port + path);
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        String last = "";
+        while (System.nanoTime() - end < 0) {
+            try {
+                HttpResponse<String> answer =
+                        client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString());
+                last = answer.statusCode() + " " + answer.body();
+                if (answer.statusCode() == 200) {
+                    return;
+                }
+            } catch (IOException e) {
+                last = String.valueOf(e.getMessage());
+            }
+            Thread.sleep(PAUSE);
+        }
+        throw new AssertionError(page + " answers: " + last + "\n"
+                + running.stream()
+                        .map(member -> String.join("\n", member.errors().soFar()))
+                        .toList());
+    }
+
+    @Override
+    public void close() {
+        running.forEach(BackgroundCommand::close);
+        client.close();
+    }
+}

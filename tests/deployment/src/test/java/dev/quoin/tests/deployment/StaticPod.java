@@ -1,0 +1,102 @@
+package dev.quoin.tests.deployment;
+
+import dev.quoin.testkit.auth.Authority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The static pod that kubeadm writes, on one of three control plane nodes, which are folders of this machine. */
+final class StaticPod {
+    static final Path FILE = Image.DEPLOY.resolve("kubernetes/static-pod.yaml");
+
+    private static final int CLIENT = 2379;
+    private static final int METRICS = 2381;
+    private static final Pattern FLAG_OF_3_5 = Pattern.compile("--experimental-\\S+=\\S+");
+
+    private final Manifest pod = Manifest.of(FILE, "Pod");
+    private final Addresses addresses = new Addresses(Map.of());
+    private final Path folder;
+    private final Path keys;
+
+    /** @param folder where each node has a folder of its name, and all share one with certificates */
+    StaticPod(Path folder) throws IOException {
+        this.folder = folder;
+        keys = Files.createDirectory(folder.resolve("pki"));
+        Authority authority = Authority.named("etcd-ca");
+        for (String name : List.of("server", "peer")) {
+            authority.certificate(name).hosts("127.0.0.1").issue().write(keys, name);
+        }
+        Files.writeString(keys.resolve("ca.crt"), authority.pem());
+        for (int node = 1; node <= 3; node++) {
+            Files.createDirectories(manifest(node).getParent());
+            Files.createDirectory(folder.resolve("cp" + node + "/root"));
+            Files.writeString(
+                    manifest(node), here(node, Files.readString(FILE)).replaceFirst("image: .*", "image: etcd:TAG"));
+        }
+    }
+
+    private Path manifest(int node) {
+        return folder.resolve("cp" + node + "/manifests/etcd.yaml");
+    }
+
+    /** A node runs a pod as long as it has the manifest. */
+    boolean isWanted(int node) {
+        return Files.exists(manifest(node));
+    }
+
+    /** The image in the manifest says which program a node runs. */
+    boolean isQuoin(int node) throws IOException {
+        return Files.readString(manifest(node)).contains("image: quoin:");
+    }
+
+    /** The command line of a node, from 1 to 3. */
+    List<String> command(int node) {
+        String host = "10.0.0." + node;
+        return pod.command().stream()
+                .map(word -> word.startsWith("--initial-cluster=") ? word : word.replace("10.0.0.1", host))
+                .map(word -> word.equals("--name=cp1") ? "--name=cp" + node : word)
+                .map(word -> addresses.onLoopback("cp" + node, here(node, word)))
+                .toList();
+    }
+
+    /** A text with the folders of a node in the place of the system's. */
+    String here(int node, String text) {
+        return text.replace("/var/lib/", folder + "/cp" + node + "/")
+                .replace("/etc/kubernetes/pki/etcd", keys.toString())
+                .replace("/etc/kubernetes/manifests/", folder + "/cp" + node + "/manifests/")
+                .replace("/root/", folder + "/cp" + node + "/root/");
+    }
+
+    /** The flags that kubeadm writes for an etcd of 3.5 in the place of two others, by the comment in the manifest. */
+    static List<String> flagsOf35() throws IOException {
+        return FLAG_OF_3_5
+                .matcher(Files.readString(FILE))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    /** How a client shows who it is, and knows the members. */
+    List<String> credentials() {
+        return List.of(
+                "--cacert=" + keys.resolve("ca.crt"),
+                "--cert=" + keys.resolve("server.crt"),
+                "--key=" + keys.resolve("server.key"));
+    }
+
+    int client(int node) {
+        return addresses.port("cp" + node, "10.0.0." + node, CLIENT);
+    }
+
+    /** Waits until Kubernetes would call a node's pod started and alive. */
+    void awaitReady(int node, RunningMembers members) throws InterruptedException {
+        int port = addresses.port("cp" + node, "127.0.0.1", METRICS);
+        members.awaitOk(port, pod.probe("startupProbe"));
+        members.awaitOk(port, pod.probe("livenessProbe"));
+        members.awaitOk(port, "/health?exclude=NOSPACE&serializable=true");
+    }
+}

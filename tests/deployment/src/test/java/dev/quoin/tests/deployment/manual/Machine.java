@@ -1,0 +1,116 @@
+package dev.quoin.tests.deployment.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.tests.harness.BackgroundCommand;
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.ServerProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A machine of the manual: a folder in place of its root, with Quoin in {@code /opt/quoin}, and a shell that stays open
+ * as a terminal does, so that variables last. The first command that fails ends it.
+ */
+final class Machine implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final String name;
+    private final Places places;
+    private final Services services;
+    private final BackgroundCommand shell;
+    private int typed;
+
+    Machine(String name, Places places) throws IOException {
+        this.name = name;
+        this.places = places;
+        this.services = new Services(places, name);
+        Path root = Files.createDirectories(places.root(name));
+        for (String folder : List.of("bin", "etc/default", "etc/quoin", "opt", "var/lib", "../backup")) {
+            Files.createDirectories(root.resolve(folder));
+        }
+        Path distribution = ServerProgram.underTest().executable().getParent().getParent();
+        Files.createSymbolicLink(root.resolve("opt/quoin"), distribution);
+        // What is copied to another machine is copied to its folder. The users of services are not there.
+        Files.createSymbolicLink(root.resolve("bin/scp"), Path.of("/bin/cp"));
+        Files.createSymbolicLink(root.resolve("bin/chown"), Path.of("/bin/true"));
+        shell = new Command(List.of("sh", "-e"))
+                .with("PATH", root.resolve("bin") + ":" + root.resolve("opt/quoin/bin") + ":" + System.getenv("PATH"))
+                .with("QUOINCTL_CONTEXTS", contexts(root).toString())
+                // Machines that run tests can be slow.
+                .with("ETCDCTL_DIAL_TIMEOUT", "30s")
+                .with("ETCDCTL_COMMAND_TIMEOUT", "30s")
+                .background();
+        shell.type("exec 2>&1; cd '" + root + "'");
+    }
+
+    /** Where no endpoint is named, quoinctl asks the machine's own member. */
+    private Path contexts(Path root) throws IOException {
+        Path file = Files.createFile(
+                root.resolve("contexts.json"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        return Files.writeString(
+                file,
+                "{\"version\":1,\"current\":\"own\",\"contexts\":{\"own\":{\"endpoints\":[\""
+                        + places.on(name, "127.0.0.1:2379") + "\"]}}}");
+    }
+
+    /** Types the commands of a step, and compares what they print with what the page says. */
+    void run(Step step) throws IOException {
+        StringBuilder commands = new StringBuilder();
+        int before = shell.output().soFar().size();
+        for (String line : step.commands()) {
+            if (line.startsWith("systemctl ")) {
+                type(commands.toString());
+                commands.setLength(0);
+                String[] words = line.split("\\s+");
+                services.control(words[1], words[2]);
+            } else {
+                commands.append(line).append('\n');
+            }
+        }
+        type(commands.toString());
+        List<String> output = shell.output().soFar();
+        String printed = String.join("\n", output.subList(before, output.size()));
+        for (String line : step.shown()) {
+            assertThat(printed).containsPattern(pattern(places.on(name, line)));
+        }
+    }
+
+    private static String pattern(String shown) {
+        return Arrays.stream(shown.split("…", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+    }
+
+    /** The commands are read from a file, so that none of them takes what is typed next for its input. */
+    private void type(String commands) throws IOException {
+        String end = "-- end of " + ++typed;
+        Path file = Files.writeString(places.root(name).resolve("commands-" + typed), places.on(name, commands));
+        shell.type(". '" + file + "' </dev/null");
+        shell.type("echo '" + end + "'");
+        shell.output().awaitLine(end::equals, PATIENCE, "the end of these commands on " + name + ":\n" + commands);
+    }
+
+    String lastWords() {
+        return services.lastWords();
+    }
+
+    /** Links that lead out of the test's folder go first, as its removal would complain of them. */
+    @Override
+    public void close() throws IOException {
+        shell.close();
+        services.close();
+        try (Stream<Path> files = Files.walk(places.root(name))) {
+            for (Path link : files.filter(Files::isSymbolicLink).toList()) {
+                Files.delete(link);
+            }
+        }
+    }
+}

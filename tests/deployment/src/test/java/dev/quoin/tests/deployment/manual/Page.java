@@ -1,0 +1,90 @@
+package dev.quoin.tests.deployment.manual;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * The shell commands of a page. They stand in blocks of the language {@code sh}; a line {@code # on m2 and m3} says for
+ * which machines the following ones are, {@code # on each machine} means all three, and the first machine is meant
+ * where nothing is said. A block without a language behind them has what they print.
+ */
+public final class Page {
+    private static final Path FOLDER = Path.of("../../docs");
+    private static final String FENCE = "```";
+    private static final Pattern WHERE = Pattern.compile("# on (each machine|m\\d.*)");
+    private static final Pattern NAME = Pattern.compile("\\bm\\d\\b");
+    private static final List<String> ALL = List.of("m1", "m2", "m3");
+
+    private final List<Step> steps = new ArrayList<>();
+    private String section = "";
+
+    private Page() {}
+
+    /** Reads a page by its name. */
+    public static Page of(String name) throws IOException {
+        Page page = new Page();
+        List<String> lines = Files.readAllLines(FOLDER.resolve(name + ".md"));
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            if (line.startsWith("## ")) {
+                page.section = line.substring(3);
+            } else if (line.startsWith(FENCE)) {
+                int end = i + 1 + lines.subList(i + 1, lines.size()).indexOf(FENCE);
+                List<String> block = lines.subList(i + 1, end);
+                switch (line) {
+                    case FENCE + "sh" -> page.commands(i + 2, block);
+                    case FENCE -> page.shown(block);
+                    default -> {
+                        // A file, and no commands.
+                    }
+                }
+                i = end;
+            }
+        }
+        return page;
+    }
+
+    List<Step> steps() {
+        return steps;
+    }
+
+    /** The steps below one heading. */
+    public List<Step> section(String heading) {
+        return steps.stream().filter(step -> step.section().equals(heading)).toList();
+    }
+
+    private void commands(int first, List<String> block) {
+        List<String> machines = List.of("m1");
+        int begin = 0;
+        for (int i = 0; i < block.size(); i++) {
+            if (WHERE.matcher(block.get(i)).matches()) {
+                add(first + begin, machines, block.subList(begin, i));
+                machines = machines(block.get(i));
+                begin = i + 1;
+            }
+        }
+        add(first + begin, machines, block.subList(begin, block.size()));
+    }
+
+    private static List<String> machines(String where) {
+        List<String> named =
+                NAME.matcher(where).results().map(MatchResult::group).toList();
+        return named.isEmpty() ? ALL : named;
+    }
+
+    private void add(int line, List<String> machines, List<String> commands) {
+        if (!commands.isEmpty()) {
+            steps.add(new Step(section, line, machines, commands, List.of()));
+        }
+    }
+
+    private void shown(List<String> block) {
+        Step last = steps.removeLast();
+        steps.add(new Step(last.section(), last.line(), last.machines(), last.commands(), block));
+    }
+}

@@ -1,0 +1,71 @@
+package dev.quoin.tests.deployment.manual;
+
+import dev.quoin.tests.harness.BackgroundCommand;
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.Peer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The services of a machine, as {@code systemctl} starts and stops them: by nothing but a file of variables. */
+final class Services implements AutoCloseable {
+    private static final int LAST_WORDS = 8;
+
+    private final Places places;
+    private final String machine;
+    private final Map<String, BackgroundCommand> running = new LinkedHashMap<>();
+
+    Services(Places places, String machine) {
+        this.places = places;
+        this.machine = machine;
+    }
+
+    void control(String action, String service) throws IOException {
+        BackgroundCommand former = running.remove(service);
+        if (former != null) {
+            former.end();
+        }
+        switch (action) {
+            case "start", "restart" -> running.put(service, start(service));
+            case "stop" -> {
+                // That is what has been done.
+            }
+            default -> throw new IllegalArgumentException("systemctl " + action);
+        }
+    }
+
+    private BackgroundCommand start(String service) throws IOException {
+        Path root = places.root(machine);
+        boolean etcd = service.equals("etcd");
+        Path program = etcd ? Peer.require().etcd() : root.resolve("opt/quoin/bin/quoin");
+        Path settings = root.resolve(etcd ? "etc/default/etcd" : "etc/quoin/member.env");
+        // What variables of the shell have put there: from now on the commands find it as the service does.
+        Files.writeString(settings, places.on(machine, Files.readString(settings)));
+        Command command = new Command(List.of(program.toString()));
+        for (String line : Files.readAllLines(settings)) {
+            String[] variable = line.split("=", 2);
+            command.with(variable[0], variable[1].replaceAll("^\"|\"$", ""));
+        }
+        return command.background();
+    }
+
+    /** The ends of all logs, for messages of tests that fail. */
+    String lastWords() {
+        StringBuilder words = new StringBuilder();
+        running.forEach((name, service) -> {
+            List<String> log = service.errors().soFar();
+            words.append(name).append(" on ").append(machine).append(":\n  ");
+            words.append(String.join("\n  ", log.subList(Math.max(0, log.size() - LAST_WORDS), log.size())));
+            words.append('\n');
+        });
+        return words.toString();
+    }
+
+    @Override
+    public void close() {
+        running.values().forEach(BackgroundCommand::close);
+    }
+}

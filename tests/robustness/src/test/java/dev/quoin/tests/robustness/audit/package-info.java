@@ -1,3 +1,0 @@
-/** The audit log of a running node. */
-@org.jspecify.annotations.NullMarked
-package dev.quoin.tests.robustness.audit;

@@ -1,2 +1,0 @@
-/** Every way to say who one is, with every kind of client. */
-package dev.quoin.tests.robustness.auth;

@@ -1,2 +1,0 @@
-/** The files of {@code deploy/}, used as they are. */
-package dev.quoin.tests.robustness.deploy;

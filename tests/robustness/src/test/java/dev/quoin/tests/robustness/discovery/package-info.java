@@ -1,2 +1,0 @@
-/** Members of a new cluster that find each other in another cluster. */
-package dev.quoin.tests.robustness.discovery;

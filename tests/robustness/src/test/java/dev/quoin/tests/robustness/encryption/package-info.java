@@ -1,2 +1,0 @@
-/** Tests of encryption at rest, on the built distribution. */
-package dev.quoin.tests.robustness.encryption;

@@ -1,2 +1,0 @@
-/** The commands in the pages of {@code docs/}, typed as they stand there. */
-package dev.quoin.tests.robustness.manual;

@@ -1,0 +1,105 @@
+package dev.quoin.tests.security.auth;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.protocol.auth.Permission;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AuthEnableRequest;
+import dev.quoin.protocol.rpc.AuthRoleAddRequest;
+import dev.quoin.protocol.rpc.AuthRoleGrantPermissionRequest;
+import dev.quoin.protocol.rpc.AuthUserAddRequest;
+import dev.quoin.protocol.rpc.AuthUserChangePasswordRequest;
+import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
+import dev.quoin.protocol.rpc.AuthenticateRequest;
+import dev.quoin.protocol.rpc.AuthenticateResponse;
+import dev.quoin.testkit.auth.Authority;
+import dev.quoin.tests.harness.ApiClient;
+import dev.quoin.tests.harness.Handshake;
+import dev.quoin.tests.harness.Ports;
+import io.grpc.Metadata;
+import java.time.Duration;
+
+/**
+ * The users of a node: root, alice with a role for one key, and bob and carol without. Their passwords are r, a, b, c.
+ */
+record Users(Ports ports, Authority authority) {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+
+    private ApiClient client() {
+        return authority == null
+                ? new ApiClient(ports, PATIENCE)
+                : new ApiClient(
+                        ports,
+                        PATIENCE,
+                        Handshake.grpc(authority.certificate("somebody").issue(), authority));
+    }
+
+    void make() {
+        try (ApiClient client = client()) {
+            for (String user : new String[] {"root", "alice", "bob", "carol"}) {
+                ask(
+                        client,
+                        EtcdMethods.AUTH_USER_ADD,
+                        AuthUserAddRequest.newBuilder()
+                                .setName(user)
+                                .setPassword(user.substring(0, 1))
+                                .build());
+            }
+            ask(
+                    client,
+                    EtcdMethods.AUTH_ROLE_ADD,
+                    AuthRoleAddRequest.newBuilder().setName("writer").build());
+            Permission permission = Permission.newBuilder()
+                    .setPermType(Permission.Type.READWRITE)
+                    .setKey(ByteString.copyFromUtf8(Putters.KEY))
+                    .build();
+            ask(
+                    client,
+                    EtcdMethods.AUTH_ROLE_GRANT_PERMISSION,
+                    AuthRoleGrantPermissionRequest.newBuilder()
+                            .setName("writer")
+                            .setPerm(permission)
+                            .build());
+            ask(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("alice", "writer"));
+            ask(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("root", "root"));
+            ask(client, EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+        }
+    }
+
+    private static Message grant(String user, String role) {
+        return AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build();
+    }
+
+    private static void ask(ApiClient client, EtcdMethods method, Message request) {
+        client.call(method, request, method.response().getClass());
+    }
+
+    String token(String user, String password) {
+        try (ApiClient client = client()) {
+            AuthenticateRequest request = AuthenticateRequest.newBuilder()
+                    .setName(user)
+                    .setPassword(password)
+                    .build();
+            return client.call(EtcdMethods.AUTHENTICATE, request, AuthenticateResponse.class)
+                    .getToken();
+        }
+    }
+
+    /** A token of carol's that ended when she got another password. */
+    String endedToken() {
+        String ended = token("carol", "c");
+        Metadata root = new Metadata();
+        root.put(TOKEN, token("root", "r"));
+        try (ApiClient client = client()) {
+            ask(
+                    client.with(root),
+                    EtcdMethods.AUTH_USER_CHANGE_PASSWORD,
+                    AuthUserChangePasswordRequest.newBuilder()
+                            .setName("carol")
+                            .setPassword("C")
+                            .build());
+        }
+        return ended;
+    }
+}

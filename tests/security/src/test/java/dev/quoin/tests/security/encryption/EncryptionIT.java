@@ -1,0 +1,188 @@
+package dev.quoin.tests.security.encryption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.quoin.tests.harness.ApiClient;
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
+import dev.quoin.tests.harness.Node;
+import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.ServerProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Switches encryption on, gives it another key, and switches it off, on a member with data. The data stays the same,
+ * and no file shows any of it meanwhile.
+ *
+ * <p>{@code -Dquoin.encryption.puts=20000 -Dquoin.encryption.backends=rocksdb,lmdb,mapdb} takes more data and each
+ * backend.
+ */
+class EncryptionIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final List<String> BACKENDS =
+            List.of(System.getProperty("quoin.encryption.backends", "rocksdb").split(","));
+    private static final int PUTS = Integer.getInteger("quoin.encryption.puts", 200);
+
+    private final ServerProgram program = ServerProgram.underTest();
+    private final Random random = new Random(17);
+
+    @TempDir
+    Path folder;
+
+    private NodeSpec spec(String backend) {
+        assumeTrue(program.isQuoin(), "etcd has no encryption");
+        return NodeSpec.of(program, folder.resolve("data")).flag("--backend", backend);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
+    void dataStaysTheSameAndUnseenThroughOnRotationAndOff(String backend) throws IOException {
+        assumeTrue(BACKENDS.contains(backend), "not chosen: add " + backend + " to -Dquoin.encryption.backends=");
+        NodeSpec spec = spec(backend);
+        Path data = spec.dataDir();
+        String hash = live(spec, null);
+        assertThat(Marked.findings(data)).as("in clear").isNotEmpty();
+        Path keys = folder.resolve("keys");
+        spec.flag("--encryption-key-file", keys.toString());
+        for (String[] names : new String[][] {{"k1"}, {"k2", "k1"}, {"k2"}}) {
+            Marked.keys(keys, names);
+            hash = live(spec, hash);
+            assertThat(Marked.findings(data)).as("under " + names[0]).isEmpty();
+        }
+        hash = live(spec.flag("--encryption", "false"), hash);
+        live(spec.without("--encryption").without("--encryption-key-file"), hash);
+        assertThat(Marked.findings(data)).as("in clear again").isNotEmpty();
+    }
+
+    /** Lives once, and ends in order, so that the store has everything. Returns the hash at its end. */
+    private String live(NodeSpec spec, @Nullable String expected) {
+        try (Node node = spec.start();
+                ApiClient client = node.client()) {
+            if (expected != null) {
+                assertThat(Marked.hash(client)).isEqualTo(expected);
+            }
+            Marked.put(client, PUTS, random);
+            String hash = Marked.hash(client);
+            node.terminate();
+            return hash;
+        }
+    }
+
+    @Test
+    void aStartWithoutTheRightKeySaysWhatIsMissing() throws IOException {
+        NodeSpec spec = spec("rocksdb");
+        Path keys = Marked.keys(folder.resolve("keys"), "k1");
+        live(spec.flag("--encryption-key-file", keys.toString()), null);
+        Path other = Marked.keys(folder.resolve("other"), "k9");
+        refuse(
+                spec.flag("--encryption-key-file", other.toString()),
+                "is encrypted by the key k1, and only k9 was given");
+        refuse(
+                spec.without("--encryption-key-file"),
+                "is encrypted, and no key was given: name it with --encryption-key-file");
+        CommandResult dump = tool("log", "dump", "--data-dir", spec.dataDir().toString());
+        assertThat(dump.exitCode()).isNotZero();
+        assertThat(dump.errors()).contains("is encrypted, and no key was given");
+        dump = tool(
+                        "log",
+                        "dump",
+                        "--decode",
+                        "--data-dir",
+                        spec.dataDir().toString(),
+                        "--encryption-key-file",
+                        keys.toString())
+                .expectSuccess();
+        assertThat(dump.text()).contains("marked-key/");
+    }
+
+    private static void refuse(NodeSpec spec, String expected) {
+        CommandResult result = spec.command().run("", PATIENCE);
+        assertThat(result.exitCode()).isNotZero();
+        assertThat(result.errors()).contains(expected).contains(spec.dataDir().toString());
+    }
+
+    @Test
+    void anEncryptedSnapshotBecomesAnEncryptedMember() throws IOException {
+        NodeSpec spec = spec("rocksdb");
+        Path keys = Marked.keys(folder.resolve("keys"), "k1");
+        Path saved = folder.resolve("saved");
+        String hash;
+        try (Node node = spec.start();
+                ApiClient client = node.client()) {
+            Marked.put(client, PUTS, random);
+            hash = Marked.hash(client);
+            run(
+                            "quoinctl",
+                            "--endpoints",
+                            node.ports().clientEndpoint(),
+                            "snapshot",
+                            "save",
+                            saved.toString(),
+                            "--encrypt-with=" + keys)
+                    .expectSuccess();
+        }
+        assertThat(Marked.findings(folder).stream().filter(file -> file.equals(saved)))
+                .isEmpty();
+        assertThat(tool("snapshot", "status", saved.toString()).errors())
+                .contains(saved + " is an encrypted snapshot: name its keys with --decrypt-with");
+        assertThat(tool("hashkv", saved.toString(), "--decrypt-with", keys.toString())
+                        .expectSuccess()
+                        .text())
+                .contains(hash.substring(0, hash.indexOf(' ')));
+        NodeSpec restored = NodeSpec.of(program, folder.resolve("restored"));
+        tool(
+                        "snapshot",
+                        "restore",
+                        saved.toString(),
+                        "--decrypt-with",
+                        keys.toString(),
+                        "--encryption-key-file",
+                        keys.toString(),
+                        "--data-dir",
+                        restored.dataDir().toString(),
+                        "--name",
+                        "node",
+                        "--initial-cluster",
+                        "node=" + restored.ports().peerUrl(),
+                        "--initial-cluster-token",
+                        "tests",
+                        "--initial-advertise-peer-urls",
+                        restored.ports().peerUrl())
+                .expectSuccess();
+        assertThat(Marked.findings(restored.dataDir())).isEmpty();
+        try (Node node =
+                        restored.flag("--encryption-key-command", "cat " + keys).start();
+                ApiClient client = node.client()) {
+            assertThat(Marked.hash(client)).isEqualTo(hash);
+        }
+        byte[] damaged = Files.readAllBytes(saved);
+        damaged[damaged.length / 2] ^= 1;
+        Files.write(saved, damaged);
+        assertThat(tool("hashkv", saved.toString(), "--decrypt-with", keys.toString())
+                        .errors())
+                .containsPattern(saved + " is damaged: encrypted block \\d+ is not what was written");
+    }
+
+    private CommandResult tool(String... words) {
+        return run("quoinutl", words);
+    }
+
+    private CommandResult run(String name, String... words) {
+        List<String> all = new ArrayList<>(
+                List.of(program.executable().resolveSibling(name).toString()));
+        all.addAll(List.of(words));
+        return new Command(all).run("", PATIENCE);
+    }
+}

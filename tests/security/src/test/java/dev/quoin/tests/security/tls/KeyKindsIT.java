@@ -1,0 +1,124 @@
+package dev.quoin.tests.security.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.quoin.testkit.auth.Authority;
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
+import dev.quoin.tests.harness.Node;
+import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ServerProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three members whose certificates have keys of different kinds, on both ports, and clients with certificates of every
+ * kind that Go takes.
+ */
+class KeyKindsIT {
+    private static final List<String> KINDS = List.of("P-256", "P-521", "Ed25519");
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration START = Duration.ofMinutes(2);
+
+    @TempDir
+    Path folder;
+
+    private final Authority authority = Authority.named("ca");
+    private final List<Node> nodes = new ArrayList<>();
+
+    private static KeyPair keys(String kind) throws GeneralSecurityException {
+        if (kind.startsWith("P-")) {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(new ECGenParameterSpec("secp" + kind.substring(2) + "r1"));
+            return generator.generateKeyPair();
+        }
+        return KeyPairGenerator.getInstance(kind).generateKeyPair();
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        Files.writeString(folder.resolve("ca.crt"), authority.pem());
+        List<Ports> ports = KINDS.stream().map(kind -> Ports.free()).toList();
+        String cluster = IntStream.range(0, KINDS.size())
+                .mapToObj(i -> "m" + i + "=" + SecureMembers.secure(ports.get(i).peerUrl()))
+                .collect(Collectors.joining(","));
+        for (int i = 0; i < KINDS.size(); i++) {
+            nodes.add(spec("m" + i, KINDS.get(i), ports.get(i), cluster).launch());
+        }
+        nodes.forEach(node -> node.awaitReady(START));
+    }
+
+    @AfterEach
+    void close() {
+        nodes.forEach(Node::close);
+    }
+
+    private NodeSpec spec(String name, String kind, Ports ports, String cluster)
+            throws IOException, GeneralSecurityException {
+        authority.certificate(name).hosts("127.0.0.1").with(keys(kind)).issue().write(folder, name);
+        NodeSpec spec = NodeSpec.on(ports, ServerProgram.underTest(), folder.resolve("data-" + name))
+                .flag("--name", name)
+                .flag("--initial-cluster", cluster)
+                .flag("--listen-client-urls", SecureMembers.secure(ports.clientUrl()))
+                .flag("--advertise-client-urls", SecureMembers.secure(ports.clientUrl()))
+                .flag("--listen-peer-urls", SecureMembers.secure(ports.peerUrl()))
+                .flag("--initial-advertise-peer-urls", SecureMembers.secure(ports.peerUrl()));
+        for (String side : List.of("--", "--peer-")) {
+            spec.flag(side + "cert-file", folder.resolve(name + ".crt").toString())
+                    .flag(side + "key-file", folder.resolve(name + ".key").toString())
+                    .flag(side + "trusted-ca-file", folder.resolve("ca.crt").toString())
+                    .flag(side + "client-cert-auth", "true");
+        }
+        return spec;
+    }
+
+    @Test
+    void clientsWithCertificatesOfEveryKindAreServedByEveryMember() throws Exception {
+        assumeTrue(Peer.find().isPresent(), Peer.missing());
+        Map<String, String> refused = new LinkedHashMap<>();
+        for (String kind : List.of("P-256", "P-384", "P-521", "Ed25519", "RSA")) {
+            authority.certificate("client").with(keys(kind)).issue().write(folder, "client");
+            for (int i = 0; i < KINDS.size(); i++) {
+                CommandResult put = put(i);
+                if (put.exitCode() != 0) {
+                    refused.put(kind + " by " + KINDS.get(i), put.errors());
+                }
+            }
+        }
+        assertThat(refused).isEmpty();
+    }
+
+    private CommandResult put(int member) {
+        return new Command(List.of(
+                        Peer.require().etcdctl().toString(),
+                        "--endpoints="
+                                + SecureMembers.secure(nodes.get(member).ports().clientUrl()),
+                        "--cacert=" + folder.resolve("ca.crt"),
+                        "--cert=" + folder.resolve("client.crt"),
+                        "--key=" + folder.resolve("client.key"),
+                        "put",
+                        "key",
+                        "value"))
+                .with("ETCDCTL_API", "3")
+                .run("", PATIENCE);
+    }
+}

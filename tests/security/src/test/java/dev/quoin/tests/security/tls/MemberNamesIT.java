@@ -1,0 +1,61 @@
+package dev.quoin.tests.security.tls;
+
+import dev.quoin.testkit.auth.Authority;
+import dev.quoin.tests.harness.Node;
+import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ServerProgram;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Two members that know each other by names. Each name has two addresses, of which only the second answers; that
+ * address has several names, of which the certificates cover none but the last two.
+ */
+class MemberNamesIT {
+    private static final Duration START = Duration.ofMinutes(2);
+    private static final String HOSTS = """
+            127.0.0.1 localhost
+            127.0.0.9 m0.cluster.test m1.cluster.test
+            127.0.0.1 other.test m0.cluster.test m1.cluster.test
+            """;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void theyFormACluster() throws Exception {
+        Authority authority = Authority.named("ca");
+        Files.writeString(folder.resolve("ca.crt"), authority.pem());
+        authority.certificate("member").hosts("*.cluster.test").issue().write(folder, "member");
+        Files.writeString(folder.resolve("hosts"), HOSTS);
+        Ports first = Ports.free();
+        Ports second = Ports.free();
+        String cluster = "m0=" + url("m0", first) + ",m1=" + url("m1", second);
+        try (Node one = spec("m0", first, cluster).launch();
+                Node other = spec("m1", second, cluster).launch()) {
+            one.awaitReady(START);
+            other.awaitReady(START);
+        }
+    }
+
+    private static String url(String name, Ports ports) {
+        return "https://" + name + ".cluster.test:" + ports.peer();
+    }
+
+    private NodeSpec spec(String name, Ports ports, String cluster) {
+        return NodeSpec.on(ports, ServerProgram.underTest(), folder.resolve("data-" + name))
+                .environment("QUOIN_JAVA_OPTS", "-Djdk.net.hosts.file=" + folder.resolve("hosts"))
+                .flag("--name", name)
+                .flag("--initial-cluster", cluster)
+                .flag("--listen-peer-urls", SecureMembers.secure(ports.peerUrl()))
+                .flag("--initial-advertise-peer-urls", url(name, ports))
+                .flag("--peer-cert-file", folder.resolve("member.crt").toString())
+                .flag("--peer-key-file", folder.resolve("member.key").toString())
+                .flag("--peer-trusted-ca-file", folder.resolve("ca.crt").toString())
+                .flag("--peer-client-cert-auth", "true");
+    }
+}

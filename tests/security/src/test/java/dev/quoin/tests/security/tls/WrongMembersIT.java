@@ -1,0 +1,119 @@
+package dev.quoin.tests.security.tls;
+
+import dev.quoin.testkit.auth.Authority;
+import dev.quoin.testkit.auth.IssuedCertificate;
+import dev.quoin.tests.harness.Handshake;
+import dev.quoin.tests.harness.Node;
+import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ServerProgram;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A member that dials others whose certificates are no good logs which of them has what fault. */
+class WrongMembersIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    @TempDir
+    Path folder;
+
+    private final Authority authority = Authority.named("ca");
+    private final List<SSLServerSocket> others = new ArrayList<>();
+
+    @AfterEach
+    void close() throws IOException {
+        for (SSLServerSocket other : others) {
+            other.close();
+        }
+    }
+
+    /** Listens like a member with this certificate, and says nothing. */
+    private String listen(IssuedCertificate shown, Authority trusted) {
+        try {
+            SSLServerSocket socket = (SSLServerSocket) Handshake.context(shown, trusted)
+                    .getServerSocketFactory()
+                    .createServerSocket(0, 10, InetAddress.getLoopbackAddress());
+            socket.setNeedClientAuth(true);
+            others.add(socket);
+            Thread.ofPlatform().daemon().name("other member").start(() -> serve(socket));
+            return "https://127.0.0.1:" + socket.getLocalPort();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void serve(SSLServerSocket socket) {
+        while (!socket.isClosed()) {
+            try (SSLSocket connection = (SSLSocket) socket.accept()) {
+                connection.startHandshake();
+                connection.getInputStream().readAllBytes();
+            } catch (IOException e) {
+                // Refused, as expected, or closed.
+            }
+        }
+    }
+
+    @Test
+    void theLogSaysWhatIsWrongWithEach() throws Exception {
+        Map<String, String> wrong = new LinkedHashMap<>();
+        wrong.put(
+                listen(authority.certificate("m").hosts("192.0.2.1").issue(), authority),
+                "x509: certificate is valid for 192.0.2.1, not 127.0.0.1");
+        wrong.put(
+                listen(authority.certificate("m").hosts("127.0.0.1").expired().issue(), authority),
+                "x509: certificate has expired or is not yet valid");
+        wrong.put(
+                listen(
+                        Authority.named("other")
+                                .certificate("m")
+                                .hosts("127.0.0.1")
+                                .issue(),
+                        authority),
+                "x509: certificate signed by unknown authority");
+        wrong.put(
+                listen(
+                        authority
+                                .certificate("m")
+                                .hosts("127.0.0.1")
+                                .forClients()
+                                .issue(),
+                        authority),
+                "x509: certificate specifies an incompatible key usage");
+        wrong.put(
+                listen(authority.certificate("m").hosts("127.0.0.1").issue(), Authority.named("other")),
+                "remote error: tls: ");
+        Files.writeString(folder.resolve("ca.crt"), authority.pem());
+        authority.certificate("m").hosts("127.0.0.1").issue().write(folder, "member");
+        Ports ports = Ports.free();
+        StringBuilder cluster = new StringBuilder("node=" + SecureMembers.secure(ports.peerUrl()));
+        wrong.keySet()
+                .forEach(url -> cluster.append(",m")
+                        .append(cluster.length())
+                        .append('=')
+                        .append(url));
+        NodeSpec spec = NodeSpec.on(ports, ServerProgram.underTest(), folder.resolve("data"))
+                .flag("--initial-cluster", cluster.toString())
+                .flag("--listen-peer-urls", SecureMembers.secure(ports.peerUrl()))
+                .flag("--initial-advertise-peer-urls", SecureMembers.secure(ports.peerUrl()))
+                .flag("--peer-cert-file", folder.resolve("member.crt").toString())
+                .flag("--peer-key-file", folder.resolve("member.key").toString())
+                .flag("--peer-trusted-ca-file", folder.resolve("ca.crt").toString());
+        try (Node node = spec.launch()) {
+            wrong.forEach((url, reason) -> node.log()
+                    .awaitLine(line -> line.contains(url) && line.contains(reason), PATIENCE, url + ": " + reason));
+        }
+    }
+}
