@@ -1,5 +1,5 @@
 /**
- * Two ways to lay versions out in tables, side by side on a backend: the one that docs/formats.md describes, and one
+ * Two ways to lay versions out in tables, side by side on a backend: the one that docs/internals/formats.md describes, and one
  * table for all versions.
  */
 @NullMarked

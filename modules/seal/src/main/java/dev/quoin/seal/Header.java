@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
 
 /**
  * The plaintext header of encrypted data. It holds the owner and the data key, which is wrapped (encrypted) with a
- * master key. See docs/formats.md for the layout.
+ * master key. See docs/internals/formats.md for the layout.
  *
  * @param keyId the ID of the master key
  * @param owner the owner of the file

@@ -6,7 +6,7 @@ import dev.quoin.api.host.Host;
 
 /**
  * The extension point for traces. It is loaded only if tracing is enabled; otherwise the node creates no instance.
- * {@code docs/plugins.md} has the rules that concern more than one method.
+ * {@code docs/developers/plugins.md} has the rules that concern more than one method.
  */
 public interface TracingProvider extends Provider {
     /**

@@ -25,7 +25,7 @@ import dev.quoin.protocol.rpc.ResponseHeader;
 import java.net.URI;
 import java.nio.ByteBuffer;
 
-/** Maps peer RPCs to etcd's HTTP endpoints. docs/formats.md lists them. */
+/** Maps peer RPCs to etcd's HTTP endpoints. docs/internals/formats.md lists them. */
 final class EtcdPeerRpcs {
     private static final String PROTOBUF = "application/protobuf";
     private static final String JSON = "application/json";

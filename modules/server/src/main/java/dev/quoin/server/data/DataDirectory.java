@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A member's data directory, locked by this process until it is closed. See docs/formats.md for the layout. Not
+ * A member's data directory, locked by this process until it is closed. See docs/internals/formats.md for the layout. Not
  * thread-safe.
  */
 public final class DataDirectory implements AutoCloseable {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The conformance kit for tracing providers. Extend it, name the provider, and report the received spans;
- * {@code docs/plugins.md} has the rules.
+ * {@code docs/developers/plugins.md} has the rules.
  */
 public abstract class TracingConformance {
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";

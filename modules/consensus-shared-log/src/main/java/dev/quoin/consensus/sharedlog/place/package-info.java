@@ -1,5 +1,5 @@
 /**
- * A member's local files: its checkpoint in the shared log, and the log's key. {@code docs/formats.md} describes their
+ * A member's local files: its checkpoint in the shared log, and the log's key. {@code docs/internals/formats.md} describes their
  * formats.
  */
 @NullMarked

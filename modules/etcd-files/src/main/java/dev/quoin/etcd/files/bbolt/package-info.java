@@ -1,6 +1,6 @@
 /**
  * Reads and writes bbolt's file format: pages, B+ trees and buckets. Independent of the data that Quoin or etcd store
- * in it. {@code docs/formats.md} describes the format.
+ * in it. {@code docs/internals/formats.md} describes the format.
  */
 @NullMarked
 package dev.quoin.etcd.files.bbolt;

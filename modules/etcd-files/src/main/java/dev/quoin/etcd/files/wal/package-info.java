@@ -1,4 +1,4 @@
-/** The format of etcd's write-ahead log, read and written. {@code docs/formats.md} describes it. */
+/** The format of etcd's write-ahead log, read and written. {@code docs/internals/formats.md} describes it. */
 @NullMarked
 package dev.quoin.etcd.files.wal;
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Spools incoming snapshots to files, unless the state machine stages them ({@link SnapshotStage}). The file is durable
  * before the log is truncated, so a crash between the two steps never leaves a member with neither entries nor state.
- * docs/formats.md specifies the file format.
+ * docs/internals/formats.md specifies the file format.
  */
 public final class SnapshotSpool {
     private static final String UNFINISHED = ".tmp";

@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an incoming snapshot to a file, in the format of docs/formats.md. Unencrypted parts are written immediately to
+ * Writes an incoming snapshot to a file, in the format of docs/internals/formats.md. Unencrypted parts are written immediately to
  * bound memory use; encrypted data is buffered until it fills a part. Not thread-safe.
  */
 final class SpoolWriter implements AutoCloseable {
