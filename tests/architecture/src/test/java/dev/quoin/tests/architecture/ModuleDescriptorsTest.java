@@ -28,14 +28,14 @@ class ModuleDescriptorsTest {
     @ParameterizedTest
     @EnumSource
     void everyPartIsAModule(Part part) {
-        assertThat(MODULES).containsKey(part.root);
-        assertThat(MODULES.get(part.root).isOpen()).as("%s is open", part.root).isFalse();
+        assertThat(MODULES).containsKey(part.module());
+        assertThat(MODULES.get(part.module()).isOpen()).as("%s is open", part).isFalse();
     }
 
     @ParameterizedTest
     @EnumSource
     void requiresOnlyWhomItMayKnow(Part part) {
-        assertThat(MODULES.get(part.root).requires())
+        assertThat(MODULES.get(part.module()).requires())
                 .extracting(ModuleDescriptor.Requires::name)
                 .filteredOn(name -> name.startsWith("dev.quoin."))
                 .allSatisfy(name -> assertThat(Part.ofModule(name))
@@ -51,17 +51,17 @@ class ModuleDescriptorsTest {
     @ParameterizedTest
     @MethodSource("plugins")
     void pluginsExportNothing(Part part) {
-        ModuleDescriptor plugin = MODULES.get(part.root);
-        assertThat(plugin.exports()).as("exports of %s", part.root).isEmpty();
-        assertThat(plugin.opens()).as("opens of %s", part.root).isEmpty();
-        assertThat(plugin.provides()).as("services of %s", part.root).isNotEmpty();
+        ModuleDescriptor plugin = MODULES.get(part.module());
+        assertThat(plugin.exports()).as("exports of %s", part.module()).isEmpty();
+        assertThat(plugin.opens()).as("opens of %s", part.module()).isEmpty();
+        assertThat(plugin.provides()).as("services of %s", part.module()).isNotEmpty();
     }
 
     /** A program that runs a node inside itself has them on its class path, where descriptors do not count. */
     @ParameterizedTest
     @MethodSource("plugins")
     void pluginsAreFoundOnAClassPathToo(Part part) throws ClassNotFoundException {
-        for (Provides provided : MODULES.get(part.root).provides()) {
+        for (Provides provided : MODULES.get(part.module()).provides()) {
             assertThat(ServiceLoader.load(Class.forName(provided.service())).stream())
                     .extracting(provider -> provider.type().getName())
                     .containsAll(provided.providers());
@@ -70,7 +70,7 @@ class ModuleDescriptorsTest {
 
     @Test
     void theContractsRequireNothingButTheJdk() {
-        assertThat(MODULES.get(Part.API.root).requires())
+        assertThat(MODULES.get(Part.API.module()).requires())
                 .extracting(ModuleDescriptor.Requires::name)
                 .allSatisfy(name -> assertThat(name).matches("java\\.[a-z.]+|org\\.jspecify"));
     }
@@ -78,7 +78,7 @@ class ModuleDescriptorsTest {
     @Test
     void publishedPackagesAreNullMarked() throws ClassNotFoundException {
         for (Part part : Set.of(Part.API, Part.TESTKIT)) {
-            for (Exports exported : MODULES.get(part.root).exports()) {
+            for (Exports exported : MODULES.get(part.module()).exports()) {
                 Class<?> description = Class.forName(exported.source() + ".package-info");
                 assertThat(description).hasAnnotation(NullMarked.class);
             }

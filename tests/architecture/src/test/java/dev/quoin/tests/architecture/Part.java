@@ -67,7 +67,7 @@ enum Part {
     /** Parts that a simulator runs in virtual time: they take time, threads, randomness and files from their host. */
     static final Set<Part> DETERMINISTIC = EnumSet.of(CORE, CONSENSUS_RAFT, CONSENSUS_SHARED_LOG);
 
-    /** The package root, which is also the name of the module. */
+    /** The root package. */
     final String root;
 
     final int minimumClasses;
@@ -89,8 +89,13 @@ enum Part {
 
     static Optional<Part> ofModule(String moduleName) {
         return Arrays.stream(values())
-                .filter(part -> part.root.equals(moduleName))
+                .filter(part -> part.module().equals(moduleName))
                 .findFirst();
+    }
+
+    /** Returns the name of the Java module. The server's name differs from its package, and was released. */
+    String module() {
+        return this == SERVER ? "dev.quoin.distribution" : root;
     }
 
     boolean owns(String packageName) {
