@@ -240,7 +240,7 @@ public final class Operations {
         long known = ClusterTable.life(txn.backend(), id);
         long life = LifeField.of(request);
         if (member != null && known != 0 && known != life) {
-            LOG.warn("member {} has told of itself from another data directory than before", Long.toHexString(id));
+            LOG.warn("ignoring attributes of member {}: its data directory ID has changed", Long.toHexString(id));
         } else if (member != null) {
             if (life != 0) {
                 ClusterTable.life(txn.tables(), id, life);
@@ -268,7 +268,7 @@ public final class Operations {
     }
 
     private static byte[] unknown(int operation) {
-        LOG.error("an entry of the log holds an operation that this version does not know: field {}", operation);
+        LOG.error("skipping a log entry with an operation unknown to this version: field {}", operation);
         return Keys.EMPTY;
     }
 }

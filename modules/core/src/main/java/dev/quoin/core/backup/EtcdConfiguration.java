@@ -92,13 +92,13 @@ final class EtcdConfiguration {
             CRC32C crc = new CRC32C();
             crc.update(content.getData().asReadOnlyByteBuffer());
             if (content.getData().isEmpty() || content.getCrc() != (int) crc.getValue()) {
-                throw new WalException(file, "does not match its checksum, expected a snapshot of etcd");
+                throw new WalException(file, "does not match its checksum, expected an etcd snapshot");
             }
             return dev.quoin.protocol.raft.Snapshot.parseFrom(content.getData())
                     .getMetadata()
                     .getConfState();
         } catch (InvalidProtocolBufferException e) {
-            throw new WalException(file, "cannot be decoded, expected a snapshot of etcd");
+            throw new WalException(file, "cannot be decoded, expected an etcd snapshot");
         }
     }
 

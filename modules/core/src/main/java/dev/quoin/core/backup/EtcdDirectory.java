@@ -48,11 +48,11 @@ public final class EtcdDirectory implements Closeable {
         Path snap = directory.resolve("member").resolve("snap");
         Path db = snap.resolve("db");
         if (!Files.isRegularFile(db)) {
-            throw new IOException(directory + ": is no data directory of etcd, expected a file member/snap/db in it");
+            throw new IOException(directory + ": is not an etcd data directory, expected member/snap/db in it");
         }
         Path wal = walDir == null ? directory.resolve("member").resolve("wal") : walDir;
         if (!Files.isDirectory(wal)) {
-            throw new IOException(wal + ": is no folder, expected the write-ahead log of etcd");
+            throw new IOException(wal + ": is not a directory, expected etcd's WAL directory");
         }
         FileLocks.requireFree(db);
         EtcdWal log = EtcdWal.open(wal);
@@ -77,7 +77,7 @@ public final class EtcdDirectory implements Closeable {
         if (!Files.isRegularFile(received)) {
             throw new BboltException(
                     db,
-                    "has applied entries up to " + applied + ", expected " + snapshot.getIndex() + " as the log says");
+                    "has applied entries up to " + applied + ", expected " + snapshot.getIndex() + " according to the WAL");
         }
         return EtcdFile.open(received, 0);
     }
@@ -92,7 +92,7 @@ public final class EtcdDirectory implements Closeable {
         long logged = index == 0 ? 0 : log.term(index);
         long term = logged == 0 ? database.term() : logged;
         if (index > 0 && term == 0) {
-            throw new WalException(wal, "does not hold entry " + index + ", expected it: the database names no term");
+            throw new WalException(wal, "does not hold entry " + index + ", expected it: the database has no term");
         }
         return new EtcdDirectory(database, log, snap, index, term);
     }

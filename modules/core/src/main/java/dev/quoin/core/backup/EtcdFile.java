@@ -109,7 +109,7 @@ public final class EtcdFile implements Closeable {
     private Bucket required(byte[] name) throws IOException {
         Bucket bucket = file.root().bucket(name);
         if (bucket == null) {
-            throw new BboltException(path, "has no bucket " + text(name) + ", expected a database of etcd");
+            throw new BboltException(path, "has no bucket " + text(name) + ", expected an etcd database");
         }
         return bucket;
     }

@@ -50,7 +50,7 @@ final class EtcdMembers {
         try {
             return Long.parseUnsignedLong(text, 16);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("is no member id, expected up to 16 hexadecimal digits", e);
+            throw new IllegalArgumentException("is not a member ID, expected up to 16 hexadecimal digits", e);
         }
     }
 

@@ -80,7 +80,7 @@ final class KeyRows implements Rows {
         if (found == null || !found.hasRemaining()) {
             throw new StorageException(
                     StorageException.Kind.CORRUPT,
-                    "table log names revision " + row.revision() + " of a key that has no such version");
+                    "the revision log refers to revision " + row.revision() + " of a key that has no such version");
         }
         return found;
     }

@@ -53,7 +53,7 @@ final class LeaseCodec {
         }
         if (found != id) {
             throw new IllegalArgumentException(
-                    "lease says that it is " + Long.toHexString(found) + ", expected " + Long.toHexString(id));
+                    "lease has ID " + Long.toHexString(found) + ", expected " + Long.toHexString(id));
         }
         return row.array();
     }

@@ -29,7 +29,7 @@ public final class LoggedRequests {
             return request.hasClusterMemberAttrSet()
                     && request.getClusterMemberAttrSet().getMemberID() == member;
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("a request of the log cannot be decoded", e);
+            throw new IllegalStateException("a logged request cannot be decoded", e);
         }
     }
 

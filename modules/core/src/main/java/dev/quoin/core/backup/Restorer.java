@@ -108,7 +108,7 @@ public final class Restorer {
     private static byte[] tombstoneKey(ByteBuffer value) {
         byte[] key = KvRecord.keyOf(value);
         if (key.length == 0) {
-            throw new IllegalArgumentException("the deletion names no key, expected one");
+            throw new IllegalArgumentException("the tombstone has no key, expected one");
         }
         return key;
     }
@@ -140,7 +140,7 @@ public final class Restorer {
         if (key.equals(ByteBuffer.wrap(EtcdBuckets.CLUSTER_VERSION))) {
             String version = US_ASCII.decode(value.duplicate()).toString();
             if (!version.matches("[0-9]{1,9}\\.[0-9]{1,9}\\.[0-9]{1,9}.*")) {
-                throw new IllegalArgumentException("is no version, expected one like 3.7.0");
+                throw new IllegalArgumentException("is not a version, expected one like 3.7.0");
             }
             ClusterTable.version(loader.rows(version.length()), version);
         }
@@ -164,7 +164,7 @@ public final class Restorer {
 
     private static void requireName(ByteBuffer key, ByteBuffer name) {
         if (!key.equals(name)) {
-            throw new IllegalArgumentException("says that its name is another, expected that of its key");
+            throw new IllegalArgumentException("has a different name, expected the name in the row key");
         }
     }
 

@@ -37,7 +37,7 @@ record RevisionKey(long main, long sub, boolean tombstone) {
                 && key.get(at + Long.BYTES) == SEPARATOR;
         if (!sound) {
             throw new IllegalArgumentException(
-                    "a key of " + size + " bytes is no revision, expected 17, or 18 with a mark");
+                    "a key of " + size + " bytes is not a revision, expected 17 bytes, or 18 for a tombstone");
         }
         long main = key.getLong(at);
         long sub = key.getLong(at + Long.BYTES + 1);

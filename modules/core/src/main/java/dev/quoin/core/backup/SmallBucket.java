@@ -61,7 +61,7 @@ final class SmallBucket implements BucketSource {
 
         private Map.Entry<byte[], byte[]> row() {
             if (row == null) {
-                throw new NoSuchElementException("not on a row");
+                throw new NoSuchElementException("the cursor is not positioned on a row");
             }
             return row;
         }

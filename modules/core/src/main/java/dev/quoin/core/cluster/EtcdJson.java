@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** etcd's JSON encoding of members and the consensus configuration. IDs are unsigned 64-bit numbers. */
 public final class EtcdJson {
-    private static final String CHANGE = "change of a member";
+    private static final String CHANGE = "membership change";
     private static final String PROMOTES = "isPromote";
     /** etcd has no such field, and skips it. */
     private static final String MAX_LEARNERS = "maxLearners";
@@ -129,7 +129,7 @@ public final class EtcdJson {
             long said = id(root, "id");
             if (said != id) {
                 throw new IllegalArgumentException(
-                        "member says that it is " + Long.toHexString(said) + ", expected " + Long.toHexString(id));
+                        "member has ID " + Long.toHexString(said) + ", expected " + Long.toHexString(id));
             }
             return member(root);
         });

@@ -58,7 +58,7 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
      */
     public @Nullable String misfit(String apiVersion) {
         if (etcd && !server.matches(KNOWN_ETCDS)) {
-            return "a member is an etcd of version " + server
+            return "a member runs etcd " + server
                     + ": only 3.5, 3.6 and 3.7 can share a cluster with Quoin";
         }
         if (!cluster.equals(NOT_DECIDED) && ClusterVersion.isAbove(cluster, apiVersion)) {

@@ -61,8 +61,8 @@ public final class StateRules {
         ByteBuffer found = state.get(Tables.META, ROW);
         int rules = found == null ? 0 : (int) found.getLong(found.position());
         if (rules > NEWEST) {
-            throw new IllegalStateException("the cluster's state is under rules " + rules
-                    + ", but this version understands them up to " + NEWEST + " only; run a later one");
+            throw new IllegalStateException("the cluster uses state machine version " + rules
+                    + ", but this release supports versions up to " + NEWEST + "; upgrade Quoin");
         }
         return rules;
     }

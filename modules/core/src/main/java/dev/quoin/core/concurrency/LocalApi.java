@@ -93,7 +93,7 @@ public final class LocalApi {
         try {
             step.run();
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("this member's own answer cannot be decoded", e);
+            throw new IllegalStateException("this member's own response cannot be decoded", e);
         } catch (RuntimeException e) {
             Answers.fail(client, e);
         }

@@ -190,8 +190,8 @@ public final class CorruptionCheck {
                 .addKeyValue("compact-revision", point.compacted())
                 .log(
                         member == 0
-                                ? "members have different hashes and no majority agrees; raising the alarm CORRUPT"
-                                : "a member's hash differs from that of the majority; raising the alarm CORRUPT");
+                                ? "members have different hashes and no majority agrees; raising the CORRUPT alarm"
+                                : "a member's hash differs from that of the majority; raising the CORRUPT alarm");
         alarms.raise(AlarmType.CORRUPT, member, () -> {
             // If the proposal fails, the next comparison raises the alarm again.
         });

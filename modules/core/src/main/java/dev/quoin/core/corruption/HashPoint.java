@@ -23,13 +23,13 @@ record HashPoint(long revision, long compacted) {
      */
     static HashPoint decode(byte[] bytes) {
         if (bytes.length != 2 * Long.BYTES) {
-            throw new IllegalArgumentException("a hash point of " + bytes.length + " bytes");
+            throw new IllegalArgumentException("invalid hash request of " + bytes.length + " bytes");
         }
         ByteBuffer fields = ByteBuffer.wrap(bytes);
         HashPoint point = new HashPoint(fields.getLong(), fields.getLong());
         if (point.revision < point.compacted) {
             throw new IllegalArgumentException(
-                    "revision " + point.revision + " lies before the compacted revision " + point.compacted);
+                    "revision " + point.revision + " is below the compacted revision " + point.compacted);
         }
         return point;
     }

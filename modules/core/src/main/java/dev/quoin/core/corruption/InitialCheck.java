@@ -100,7 +100,7 @@ public final class InitialCheck {
     private static String why(State state) {
         return switch (state) {
             case GONE -> "it has compacted further";
-            case SILENT -> "it does not answer";
+            case SILENT -> "it does not respond";
             default -> "it is behind, or takes too long";
         };
     }

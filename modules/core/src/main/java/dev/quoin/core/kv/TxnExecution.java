@@ -197,11 +197,11 @@ public final class TxnExecution {
     }
 
     private StoreTxn batch() {
-        return Objects.requireNonNull(batch, "a transaction that only reads writes");
+        return Objects.requireNonNull(batch, "write in a read-only transaction");
     }
 
     private KeyWrites writes() {
-        return Objects.requireNonNull(writes, "a transaction that only reads writes");
+        return Objects.requireNonNull(writes, "write in a read-only transaction");
     }
 
     /** Encodes the header of an inner response, which has only the revision. Nested transactions have an empty one. */

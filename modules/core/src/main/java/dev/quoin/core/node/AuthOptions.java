@@ -35,7 +35,7 @@ public final class AuthOptions {
         boolean known = cost >= PasswordOptions.MIN_COST && cost <= PasswordOptions.MAX_COST;
         if (!known) {
             LOG.warn(
-                    "--bcrypt-cost={} is not between {} and {}; {} is used",
+                    "--bcrypt-cost={} is not between {} and {}; using {}",
                     cost,
                     PasswordOptions.MIN_COST,
                     PasswordOptions.MAX_COST,

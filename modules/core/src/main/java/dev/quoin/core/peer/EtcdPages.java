@@ -134,7 +134,7 @@ public final class EtcdPages implements Pages {
                         answer.accept(made);
                     }
                 } catch (InvalidProtocolBufferException e) {
-                    answer.accept(Page.error(500, "error marshalling the answer"));
+                    answer.accept(Page.error(500, "error marshalling response"));
                 }
             }
 

@@ -89,10 +89,10 @@ final class EtcdPeerRpcs {
                             page -> hash(page, compacted),
                             done);
                 }
-                default -> done.failed(new ClusterException(Reason.UNSUPPORTED, "an etcd is not asked " + method));
+                default -> done.failed(new ClusterException(Reason.UNSUPPORTED, "etcd has no peer RPC " + method));
             }
         } catch (InvalidProtocolBufferException e) {
-            done.failed(new ClusterException(Reason.REJECTED, "not a question of a member", e));
+            done.failed(new ClusterException(Reason.REJECTED, "malformed peer RPC request", e));
         }
     }
 
@@ -108,7 +108,7 @@ final class EtcdPeerRpcs {
                     done.failed(e);
                     return;
                 } catch (InvalidProtocolBufferException | RuntimeException e) {
-                    done.failed(new ClusterException(Reason.IO, peer + " does not answer as an etcd does", e));
+                    done.failed(new ClusterException(Reason.IO, peer + " did not return a valid etcd response", e));
                     return;
                 }
                 done.done(answer);

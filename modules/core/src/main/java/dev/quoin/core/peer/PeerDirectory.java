@@ -92,7 +92,7 @@ public final class PeerDirectory {
             try {
                 urls.add(new URI(text));
             } catch (URISyntaxException e) {
-                LOG.warn("member {} has a peer URL that is none: {}", Long.toHexString(member.id()), text);
+                LOG.warn("member {} has an invalid peer URL: {}", Long.toHexString(member.id()), text);
             }
         }
         return urls;

@@ -198,7 +198,7 @@ public final class PeerHub implements PeerTransport {
             byte[] engines = admitted(from, message);
             if (engines == null) {
                 throw new IOException(
-                        "member " + Long.toHexString(from) + " and this one do not know each other's data");
+                        "rejecting snapshot from member " + Long.toHexString(from) + ": directory ID mismatch");
             }
             return engine.snapshot(from, engines);
         }

@@ -36,7 +36,7 @@ public final class VersionRpc {
             public void done(byte[] answer) {
                 MemberVersion said = MemberVersion.read(answer);
                 if (said == null) {
-                    failed(new ClusterException(Reason.IO, peer + " does not say its version"));
+                    failed(new ClusterException(Reason.IO, peer + " did not report its version"));
                 } else {
                     result.complete(said);
                 }

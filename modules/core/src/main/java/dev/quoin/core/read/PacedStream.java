@@ -64,7 +64,7 @@ public final class PacedStream implements CallListener, Runnable {
     @Override
     public void onMessage(ByteBuffer message) {
         if (opener == null) {
-            throw new IllegalStateException("a second request of " + call.method());
+            throw new IllegalStateException("unexpected second request for " + call.method());
         }
         try {
             opener.open(call, message, this::begin);

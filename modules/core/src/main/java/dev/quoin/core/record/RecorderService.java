@@ -47,7 +47,7 @@ public final class RecorderService {
                 return;
             }
             if (!recorder.begin(recording)) {
-                call.close(StatusCode.RESOURCE_EXHAUSTED, "too many recordings run on this member already");
+                call.close(StatusCode.RESOURCE_EXHAUSTED, "too many active recordings on this member");
                 return;
             }
             // After the barrier, the batch that was in progress when the recording was activated has been committed.

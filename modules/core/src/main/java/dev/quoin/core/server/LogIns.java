@@ -114,7 +114,7 @@ public final class LogIns {
                 LOG.atWarn()
                         .addKeyValue("user", request.getName())
                         .addKeyValue("client", call.remoteAddress())
-                        .log("a login was refused: no such user, or not the password");
+                        .log("login failed: unknown user or wrong password");
                 Answers.fail(call, EtcdError.AUTH_FAILED);
                 return;
             }

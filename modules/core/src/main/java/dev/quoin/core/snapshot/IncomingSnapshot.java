@@ -61,7 +61,7 @@ public final class IncomingSnapshot implements SnapshotSink {
     public void prepare() throws IOException {
         ArrivingState arrived = state;
         if (arrived == null) {
-            throw new IOException("a snapshot ends early, at byte 0");
+            throw new IOException("the snapshot is truncated at byte 0");
         }
         try {
             arrived.end();

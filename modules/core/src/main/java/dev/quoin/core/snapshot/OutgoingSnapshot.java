@@ -102,7 +102,7 @@ public final class OutgoingSnapshot implements SnapshotSource {
     private ByteBuffer row() {
         Cursor at = rows;
         if (at == null) {
-            throw new IllegalStateException("not on a row");
+            throw new IllegalStateException("the cursor is not positioned on a row");
         }
         Table table = Tables.ALL.get(nextTable - 1);
         ByteBuffer key = at.key();

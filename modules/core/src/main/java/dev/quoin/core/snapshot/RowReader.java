@@ -45,7 +45,7 @@ final class RowReader {
     void take(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
             if (state == State.DONE) {
-                throw new IOException("a snapshot goes on after its end, at byte " + position);
+                throw new IOException("unexpected data after the end of the snapshot, at byte " + position);
             }
             int length = Math.min(bytes.remaining(), wanted.remaining());
             wanted.put(wanted.position(), bytes, bytes.position(), length);
@@ -60,7 +60,7 @@ final class RowReader {
 
     void requireDone() throws IOException {
         if (state != State.DONE) {
-            throw new IOException("a snapshot ends early, at byte " + position);
+            throw new IOException("the snapshot is truncated at byte " + position);
         }
     }
 
@@ -79,18 +79,18 @@ final class RowReader {
             case ROW_HEAD -> rowHead(part);
             case ROW -> row(part);
             case END -> end(part);
-            case DONE -> throw new IllegalStateException("nothing is wanted after the end");
+            case DONE -> throw new IllegalStateException("the snapshot has already ended");
         }
     }
 
     private void header(ByteBuffer part) throws IOException {
         if (part.getInt() != SnapshotFormat.MAGIC) {
-            throw new IOException("not a snapshot of a member");
+            throw new IOException("not a Quoin member snapshot");
         }
         int version = part.getInt();
         if (version != SnapshotFormat.VERSION) {
             throw new IOException(
-                    "a snapshot of format " + version + ", but this version reads format " + SnapshotFormat.VERSION);
+                    "the snapshot has format " + version + ", but this version reads format " + SnapshotFormat.VERSION);
         }
         want(State.MARK, 1);
     }
@@ -129,7 +129,7 @@ final class RowReader {
         crc.update(part.slice(0, Long.BYTES));
         long sent = part.getLong();
         if (sent != count) {
-            throw damaged("an end after " + count + " rows that speaks of " + sent);
+            throw damaged("received " + count + " rows, but the trailer counts " + sent);
         }
         if (part.getInt() != (int) crc.getValue()) {
             throw damaged("a wrong checksum");
@@ -138,7 +138,7 @@ final class RowReader {
     }
 
     private IOException damaged(String what) {
-        return new IOException("a damaged snapshot: " + what + ", before byte " + position);
+        return new IOException("corrupt snapshot: " + what + ", before byte " + position);
     }
 
     private void want(State next, int size) {

@@ -100,7 +100,7 @@ final class ScratchFile implements DiskFile {
             long from = places.get((int) number);
             ByteBuffer bytes = ByteBuffer.allocate((int) (places.get((int) number + 1) - from));
             if (file.read(bytes, from) < bytes.capacity()) {
-                throw new IOException(path + ": the file ends too early");
+                throw new IOException(path + ": the file is truncated");
             }
             byte[] plain = key.open(number, bytes.array());
             if (plain == null) {
@@ -119,12 +119,12 @@ final class ScratchFile implements DiskFile {
 
     @Override
     public void write(ByteBuffer source, long position) {
-        throw new UnsupportedOperationException("written from front to end only");
+        throw new UnsupportedOperationException("the scratch file is append-only");
     }
 
     @Override
     public void setSize(long bytes) {
-        throw new UnsupportedOperationException("written from front to end only");
+        throw new UnsupportedOperationException("the scratch file is append-only");
     }
 
     @Override

@@ -48,7 +48,7 @@ public record Change(LogRow row, LogRow.@Nullable Overtaken overtaken) {
         ByteBuffer found = view.madeAt(row.key(), row.revision());
         if (found == null) {
             throw new IllegalStateException(
-                    "the log names revision " + row.revision() + " of a key that has no such version");
+                    "the revision log refers to revision " + row.revision() + " of a key that has no such version");
         }
         return Keys.copy(found);
     }

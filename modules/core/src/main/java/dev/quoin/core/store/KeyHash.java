@@ -144,7 +144,7 @@ public final class KeyHash {
         ByteBuffer found = view.madeAt(row.key(), row.revision());
         if (found == null) {
             throw new IllegalStateException(
-                    "the log names revision " + row.revision() + " of a key that has no such version");
+                    "the revision log refers to revision " + row.revision() + " of a key that has no such version");
         }
         return Keys.copy(found);
     }

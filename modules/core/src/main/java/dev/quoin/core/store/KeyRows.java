@@ -96,7 +96,7 @@ final class KeyRows {
         byte[] rowKey = LogRow.key(revision, key);
         ByteBuffer found = txn.get(Tables.LOG, rowKey);
         if (found == null) {
-            throw new IllegalStateException("revision " + revision + " has set a key without a row");
+            throw new IllegalStateException("revision " + revision + " put a key but has no revision log row for it");
         }
         LogRow set = LogRow.read(ByteBuffer.wrap(rowKey), found);
         LogRow.Overtaken overtaken = new LogRow.Overtaken(set.sub(), set.creation(), head);

@@ -69,11 +69,11 @@ public final class RevisionLoader implements AutoCloseable {
         try {
             after.read(record);
         } catch (IllegalStateException | IndexOutOfBoundsException | WireException e) {
-            throw new IllegalArgumentException("the value is no KeyValue: " + e.getMessage(), e);
+            throw new IllegalArgumentException("the value is not a KeyValue: " + e.getMessage(), e);
         }
         if (after.modRevision() != main) {
             throw new IllegalArgumentException(
-                    "the KeyValue is of revision " + after.modRevision() + ", expected " + main);
+                    "the KeyValue has revision " + after.modRevision() + ", expected " + main);
         }
     }
 

@@ -164,7 +164,7 @@ public class StoreView implements AutoCloseable {
 
         @Override
         public ByteBuffer record() {
-            throw new IllegalStateException("not on a record");
+            throw new IllegalStateException("the scan is not positioned on a record");
         }
 
         @Override

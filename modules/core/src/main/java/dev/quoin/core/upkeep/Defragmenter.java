@@ -95,7 +95,7 @@ public final class Defragmenter implements AutoCloseable {
                     .log("finished defragmentation");
             return null;
         } catch (UnsupportedOperationException e) {
-            LOG.info("nothing to defragment: the backend uses the space again that it frees");
+            LOG.info("nothing to defragment: the backend reuses freed space");
             return null;
         } catch (StorageException e) {
             if (e.kind() != StorageException.Kind.FULL) {

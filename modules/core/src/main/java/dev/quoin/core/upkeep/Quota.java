@@ -94,7 +94,7 @@ public final class Quota {
         LOG.atWarn()
                 .addKeyValue("quota-size-bytes", quotaBytes)
                 .addKeyValue("in-use-bytes", used)
-                .log(raise ? why + "; raising the alarm NOSPACE" : "clearing the alarm NOSPACE");
+                .log(raise ? why + "; raising the NOSPACE alarm" : "clearing the NOSPACE alarm");
         proposed = true;
         if (raise) {
             alarms.raise(AlarmType.NOSPACE, memberId, () -> {

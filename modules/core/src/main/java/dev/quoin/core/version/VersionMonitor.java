@@ -128,8 +128,8 @@ public final class VersionMonitor {
                 LOG.atWarn()
                         .addKeyValue("target-version", target)
                         .addKeyValue("local-member-version", info.apiVersion())
-                        .log("the cluster is being downgraded; this member cannot be, and has to leave the cluster"
-                                + " before the downgrade can end");
+                        .log("the cluster is being downgraded; Quoin does not support downgrades, so remove this member"
+                                + " to let the downgrade finish");
             }
         }
     }

@@ -63,7 +63,7 @@ final class WatchStream implements CallListener {
     public void onMessage(ByteBuffer message) {
         try {
             if (!requests.offer(WatchRequest.parseFrom(message))) {
-                failure = "more requests than asked for";
+                failure = "received more requests than flow control allows";
             }
         } catch (InvalidProtocolBufferException e) {
             failure = "grpc: error unmarshalling request: " + e.getMessage();

@@ -72,7 +72,7 @@ class DamagedRowsTest {
     @Test
     void rejectsMalformedRevisionKey() throws IOException {
         keys.put("short".getBytes(UTF_8), record("a", 2));
-        refused("bucket key, row 73686f7274: a key of 5 bytes is no revision");
+        refused("bucket key, row 73686f7274: a key of 5 bytes is not a revision");
     }
 
     @Test
@@ -84,19 +84,19 @@ class DamagedRowsTest {
     @Test
     void rejectsKeyValueWithWrongRevision() throws IOException {
         keys.put(revision(2), record("a", 3));
-        refused("bucket key, row 2_0: the KeyValue is of revision 3, expected 2");
+        refused("bucket key, row 2_0: the KeyValue has revision 3, expected 2");
     }
 
     @Test
     void rejectsTombstoneWithoutKey() throws IOException {
         keys.put(new RevisionKey(2, 0, true).encode(), Keys.EMPTY);
-        refused("bucket key, row 2_0: the deletion names no key");
+        refused("bucket key, row 2_0: the tombstone has no key");
     }
 
     @Test
     void rejectsLeaseWithWrongId() throws IOException {
         SmallBucket leases = new SmallBucket(EtcdBuckets.LEASE).put(Keys.ofLong(7), new byte[] {8, 6, 16, 60});
-        refused("bucket lease, row 0000000000000007: lease says that it is 6, expected 7", leases);
+        refused("bucket lease, row 0000000000000007: lease has ID 6, expected 7", leases);
         refused(
                 "bucket lease, row 07: lease id has 1 bytes, expected 8",
                 new SmallBucket(EtcdBuckets.LEASE).put(new byte[] {7}, new byte[] {8, 7}));
@@ -109,10 +109,10 @@ class DamagedRowsTest {
                 "bucket members, row f00d: member cannot be read",
                 members.put("f00d".getBytes(UTF_8), "{".getBytes(UTF_8)));
         refused(
-                "bucket members, row xyz: is no member id",
+                "bucket members, row xyz: is not a member ID",
                 new SmallBucket(EtcdBuckets.MEMBERS).put("xyz".getBytes(UTF_8), "{}".getBytes(UTF_8)));
         refused(
-                "bucket members, row f00d: member says that it is 1, expected f00d",
+                "bucket members, row f00d: member has ID 1, expected f00d",
                 new SmallBucket(EtcdBuckets.MEMBERS).put("f00d".getBytes(UTF_8), "{\"id\":1}".getBytes(UTF_8)));
     }
 
@@ -120,14 +120,14 @@ class DamagedRowsTest {
     void rejectsUserWithWrongName() throws IOException {
         User user = User.newBuilder().setName(ByteString.copyFromUtf8("eve")).build();
         refused(
-                "bucket authUsers, row root: says that its name is another",
+                "bucket authUsers, row root: has a different name",
                 new SmallBucket(EtcdBuckets.AUTH_USERS).put("root".getBytes(UTF_8), user.toByteArray()));
     }
 
     @Test
     void rejectsMalformedClusterVersionAndAlarm() throws IOException {
         refused(
-                "bucket cluster, row clusterVersion: is no version",
+                "bucket cluster, row clusterVersion: is not a version",
                 new SmallBucket(EtcdBuckets.CLUSTER).put(EtcdBuckets.CLUSTER_VERSION, "x".getBytes(UTF_8)));
         refused(
                 "bucket alarm, row ffff: cannot be decoded",

@@ -188,7 +188,7 @@ class EtcdDirectoryTest {
         }
         assertThatThrownBy(() -> EtcdDirectory.open(folder, null))
                 .isInstanceOf(BboltException.class)
-                .hasMessageContaining("has applied entries up to 20, expected 100 as the log says");
+                .hasMessageContaining("has applied entries up to 20, expected 100 according to the WAL");
     }
 
     /** Returns the member's directory ID in the store, and in the only entry after the database's index. */

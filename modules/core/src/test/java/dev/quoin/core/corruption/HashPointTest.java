@@ -19,7 +19,7 @@ class HashPointTest {
     void rejectsInvalidPoint() {
         assertThatThrownBy(() -> HashPoint.decode(new HashPoint(5, 10).encode()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("revision 5 lies before the compacted revision 10");
+                .hasMessage("revision 5 is below the compacted revision 10");
         assertThatThrownBy(() -> HashPoint.decode(new byte[15])).isInstanceOf(IllegalArgumentException.class);
     }
 }

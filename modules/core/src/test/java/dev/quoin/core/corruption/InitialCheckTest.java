@@ -157,7 +157,7 @@ class InitialCheckTest {
 
         @Override
         public void called(String method, byte[] request, Completion<byte[]> answer) {
-            throw new UnsupportedOperationException("not asked here: " + method);
+            throw new UnsupportedOperationException("unexpected RPC: " + method);
         }
     }
 }

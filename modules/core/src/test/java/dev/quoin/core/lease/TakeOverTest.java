@@ -172,7 +172,7 @@ class TakeOverTest {
 
         @Override
         public void checkpoint(LeaseCheckpointRequest request, Consumer<@Nullable EtcdError> done) {
-            throw new AssertionError("leases this short are not noted");
+            throw new AssertionError("leases this short are not checkpointed");
         }
     }
 }

@@ -79,7 +79,7 @@ final class NodeFixture implements AutoCloseable {
 
         @Override
         public Staged stage() {
-            throw new UnsupportedOperationException("a member alone gets no snapshots");
+            throw new UnsupportedOperationException("a single member receives no snapshots");
         }
 
         StorageBackend backend() {

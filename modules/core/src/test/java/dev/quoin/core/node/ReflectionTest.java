@@ -86,7 +86,7 @@ class ReflectionTest {
                                 .setContainingType("etcdserverpb.Member")
                                 .setExtensionNumber(1000))))
                 .isEqualTo("5 unknown extension of etcdserverpb.Member");
-        assertThat(error(ServerReflectionRequest.newBuilder())).isEqualTo("3 nothing was asked");
+        assertThat(error(ServerReflectionRequest.newBuilder())).isEqualTo("3 the reflection request is empty");
         assertThat(ask(ServerReflectionRequest.newBuilder()
                                 .setAllExtensionNumbersOfType("etcdserverpb.Member")
                                 .build())

@@ -107,7 +107,7 @@ class MeasuredRangeTest {
                                         .build(),
                                 false)
                         .code)
-                .as("a smaller one afterwards")
+                .as("a smaller range afterwards")
                 .isEqualTo(StatusCode.OK);
     }
 

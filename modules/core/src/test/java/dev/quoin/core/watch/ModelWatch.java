@@ -51,7 +51,7 @@ final class ModelWatch {
     }
 
     void take(WatchResponse response, long compacted) {
-        assertThat(ended).as("nothing comes after the end").isFalse();
+        assertThat(ended).as("response after the watch ended").isFalse();
         long revision = response.getHeader().getRevision();
         if (response.getCreated()) {
             assertThat(created).isFalse();
@@ -61,7 +61,7 @@ final class ModelWatch {
             told = request.getStartRevision() > 0 ? 0 : revision;
             return;
         }
-        assertThat(created).as("created comes first").isTrue();
+        assertThat(created).as("the create response comes first").isTrue();
         if (response.getCanceled()) {
             takeEnd(response, compacted);
         } else if (response.getEventsList().isEmpty()) {
@@ -75,7 +75,7 @@ final class ModelWatch {
         ended = true;
         if (response.getCompactRevision() != 0) {
             assertThat(response.getCompactRevision()).isLessThanOrEqualTo(compacted);
-            assertThat(next).as("it could have gone on").isLessThan(response.getCompactRevision());
+            assertThat(next).as("next revision of a watch canceled as compacted").isLessThan(response.getCompactRevision());
         } else {
             assertThat(cancelAsked).isTrue();
             assertThat(response.getCancelReason()).isEmpty();
@@ -102,13 +102,13 @@ final class ModelWatch {
         long last = unfinished.getLast().getKv().getModRevision();
         List<Event> expected = missing(last);
         forgivePrevious(expected, compacted);
-        assertThat(unfinished).as("the next events in order, revisions whole").isEqualTo(expected);
+        assertThat(unfinished).as("the next events, in order and in complete revisions").isEqualTo(expected);
         unfinished.clear();
         next = last + 1;
         told = Math.max(told, response.getHeader().getRevision());
         assertThat(response.getHeader().getRevision()).isGreaterThanOrEqualTo(last);
         assertThat(missing(response.getHeader().getRevision()))
-                .as("what the header says is told")
+                .as("all events up to the header revision have arrived")
                 .isEmpty();
     }
 

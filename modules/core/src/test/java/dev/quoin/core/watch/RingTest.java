@@ -45,7 +45,7 @@ class RingTest {
                 .as("an event counts twice, as stored and as sent")
                 .isEqualTo(19);
         add(ring, 21, 100_000);
-        assertThat(ring.first()).as("one that is too large alone is not kept").isEqualTo(22);
+        assertThat(ring.first()).as("a single oversized revision is evicted").isEqualTo(22);
         add(ring, 22, 5000);
         assertThat(ring.get(22).revision()).isEqualTo(22);
     }

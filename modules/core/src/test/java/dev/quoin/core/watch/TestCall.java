@@ -134,7 +134,7 @@ final class TestCall extends MemoryCall {
 
     @Override
     protected synchronized void received(byte[] message) {
-        assertThat(status).as("ended before it sends").isNull();
+        assertThat(status).as("status when a response is sent").isNull();
         if (!cancelled) {
             if (largeMessage == null) {
                 responses.add(decode(message));

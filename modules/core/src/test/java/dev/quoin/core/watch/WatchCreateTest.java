@@ -92,7 +92,7 @@ class WatchCreateTest {
         assertThat(create(range("b", "a"))).containsExactly(refused);
         assertThat(create(range("a", "a"))).containsExactly(refused);
         assertThat(create(WatchCreateRequest.newBuilder().setRangeEnd(ByteString.copyFrom(new byte[] {0, 0}))))
-                .as("an empty key stands for the smallest, which lies before this end")
+                .as("an empty key means the smallest key, which is below this range end")
                 .containsExactly(response(1, 0).setCreated(true).build());
     }
 
@@ -110,7 +110,7 @@ class WatchCreateTest {
         fixture.put("a", "1");
         List<WatchResponse> responses = fixture.responses(stream);
         assertThat(responses.getFirst())
-                .as("the header tells the store's revision, the reason is the client's own")
+                .as("the header has the store's revision, and there is no cancel reason")
                 .isEqualTo(response(2, 0).setCanceled(true).build());
         assertThat(responses.subList(1, responses.size()))
                 .singleElement()

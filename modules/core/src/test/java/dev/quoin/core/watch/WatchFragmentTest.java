@@ -40,7 +40,7 @@ class WatchFragmentTest {
             assertThat(response.getHeader().getRevision()).isEqualTo(2);
         });
         assertThat(responses.subList(0, responses.size() - 1))
-                .as("no room is wasted")
+                .as("fragments are as full as possible")
                 .allSatisfy(response -> assertThat(response.getSerializedSize()
                                 + responses.getLast().getEvents(0).getSerializedSize()
                                 + 3)

@@ -92,7 +92,7 @@ class WatchPastTest {
         fixture.compact(4);
         TestCall stream = fixture.stream();
         assertThat(events(fixture.create(stream, key("a").setStartRevision(4).setPrevKv(true))))
-                .as("what the compacted revision replaced is gone")
+                .as("versions replaced at the compacted revision are gone")
                 .containsExactly("4 put a=4", "5 put a=5 (before 4)", "6 put a=6 (before 5)");
         List<WatchResponse> refused =
                 fixture.create(stream, key("a").setStartRevision(3).setWatchId(7));
@@ -270,7 +270,7 @@ class WatchPastTest {
         fixture.create(stream, key("b"));
         List<WatchResponse> responses = fixture.create(stream, key("a").setStartRevision(2));
         assertThat(responses.getLast().getCanceled()).isTrue();
-        assertThat(responses.getLast().getCancelReason()).contains("the log names revision 3");
+        assertThat(responses.getLast().getCancelReason()).contains("the revision log refers to revision 3");
         fixture.put("b", "1");
         assertThat(events(fixture.responses(stream))).containsExactly("6 put b=1");
     }

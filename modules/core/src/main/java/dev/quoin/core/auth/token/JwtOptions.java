@@ -45,7 +45,7 @@ public record JwtOptions(
     static JwtOptions of(Map<String, String> options) {
         options.keySet().stream()
                 .filter(name -> !KNOWN.contains(name))
-                .forEach(name -> LOG.warn("--auth-token has an option that jwt does not know: {}", name));
+                .forEach(name -> LOG.warn("ignoring unknown JWT option in --auth-token: {}", name));
         return new JwtOptions(
                 method(options.getOrDefault("sign-method", "")),
                 file(options.get("pub-key")),
@@ -60,7 +60,7 @@ public record JwtOptions(
     private static String method(String name) {
         if (!METHODS.contains(name)) {
             throw new ConfigException(
-                    "--auth-token: sign-method is \"" + name + "\" and not one of " + String.join(", ", METHODS));
+                    "--auth-token: sign-method is \"" + name + "\", expected one of " + String.join(", ", METHODS));
         }
         return name;
     }

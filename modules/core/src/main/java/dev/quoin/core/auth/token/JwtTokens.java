@@ -98,7 +98,7 @@ final class JwtTokens implements Tokens {
             Map<String, Object> claims = parsed.getPayload().toJSONObject();
             return claims == null ? null : said(claims, with);
         } catch (ParseException | JOSEException | IllegalArgumentException | IllegalStateException e) {
-            LOG.debug("a token that is no valid one: {}", e.getMessage());
+            LOG.debug("invalid token: {}", e.getMessage());
             return null;
         }
     }
@@ -119,7 +119,7 @@ final class JwtTokens implements Tokens {
         if (value instanceof Number number) {
             return number.longValue();
         }
-        throw new IllegalArgumentException(name + " is no number");
+        throw new IllegalArgumentException(name + " is not a number");
     }
 
     @Override

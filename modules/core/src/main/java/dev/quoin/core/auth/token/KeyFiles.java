@@ -67,7 +67,7 @@ final class KeyFiles implements AutoCloseable {
                 take(newPublic, newPrivate);
             }
         } catch (IOException e) {
-            LOG.warn("the key files of --auth-token cannot be read; the keys read before stay: {}", e.getMessage());
+            LOG.warn("cannot read the --auth-token key files; keeping the previous keys: {}", e.getMessage());
         }
         reader.schedule(LOOK_NANOS, this::look);
     }
@@ -81,9 +81,9 @@ final class KeyFiles implements AutoCloseable {
             keys = SigningKeys.of(options.algorithm(), newPublic, newPrivate);
             publicContent = newPublic;
             privateContent = newPrivate;
-            LOG.info("the key files of --auth-token have changed; new keys are in use");
+            LOG.info("the --auth-token key files have changed; using the new keys");
         } catch (GeneralSecurityException e) {
-            LOG.warn("new key files of --auth-token cannot be used; the keys read before stay: {}", e.getMessage());
+            LOG.warn("cannot use the new --auth-token key files; keeping the previous keys: {}", e.getMessage());
         }
     }
 

@@ -80,7 +80,7 @@ enum KeyKind {
         int size = (curve.getCurve().getField().getFieldSize() + 7) / 8;
         int at = der.length - 2 * size;
         if (at < 1 || der[at - 1] != UNCOMPRESSED) {
-            throw new GeneralSecurityException("the private key's file has no public key in it: pub-key must be given");
+            throw new GeneralSecurityException("the private key file contains no public key; set pub-key");
         }
         return new ECPoint(
                 new BigInteger(1, Arrays.copyOfRange(der, at, at + size)),

@@ -42,7 +42,7 @@ record Pem(String type, byte[] der) {
                 try {
                     all.add(new Pem(found.group(1), Base64.getMimeDecoder().decode(base64)));
                 } catch (IllegalArgumentException e) {
-                    throw new GeneralSecurityException("not in base64", e);
+                    throw new GeneralSecurityException("invalid base64 in PEM file", e);
                 }
             }
         }
@@ -63,7 +63,8 @@ record Pem(String type, byte[] der) {
                 CertificateFactory.getInstance("X.509")
                         .generateCertificate(new ByteArrayInputStream(der))
                         .getPublicKey();
-            default -> throw new GeneralSecurityException("holds a " + type + " instead of a PUBLIC KEY");
+            default ->
+                throw new GeneralSecurityException("the PEM file contains a " + type + " instead of a PUBLIC KEY");
         };
     }
 
@@ -77,7 +78,8 @@ record Pem(String type, byte[] der) {
             case "PRIVATE KEY" -> keys.generatePrivate(new PKCS8EncodedKeySpec(der));
             case "RSA PRIVATE KEY", "EC PRIVATE KEY" ->
                 keys.generatePrivate(new PKCS8EncodedKeySpec(Der.privateKeyInfo(algorithm, der)));
-            default -> throw new GeneralSecurityException("holds a " + type + " instead of a PRIVATE KEY");
+            default ->
+                throw new GeneralSecurityException("the PEM file contains a " + type + " instead of a PRIVATE KEY");
         };
     }
 

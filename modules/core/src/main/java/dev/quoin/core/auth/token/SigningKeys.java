@@ -114,14 +114,14 @@ record SigningKeys(@Nullable JWSSigner signer, List<JWSVerifier> verifiers) {
     private void probe(JWSAlgorithm method) throws GeneralSecurityException, JOSEException {
         for (JWSVerifier verifier : verifiers) {
             if (!verifier.supportedJWSAlgorithms().contains(method)) {
-                throw new GeneralSecurityException("the public key is not one for " + method);
+                throw new GeneralSecurityException("the public key cannot be used with " + method);
             }
         }
         if (signer == null) {
             return;
         }
         if (!signer.supportedJWSAlgorithms().contains(method)) {
-            throw new GeneralSecurityException("the private key is not one for " + method);
+            throw new GeneralSecurityException("the private key cannot be used with " + method);
         }
         JWSHeader header = new JWSHeader(method);
         if (!verify(header, PROBE, signer.sign(header, PROBE))) {

@@ -69,7 +69,7 @@ final class SimpleTokens implements Tokens {
 
     @Override
     public String sign(String user, long revision) {
-        throw new IllegalStateException("a simple token is made by all members");
+        throw new IllegalStateException("simple tokens are not signed");
     }
 
     /** Looks up a token and renews its TTL. */

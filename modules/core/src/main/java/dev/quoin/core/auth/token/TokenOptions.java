@@ -37,7 +37,7 @@ public record TokenOptions(
             case "" -> new TokenOptions(null, null);
             default ->
                 throw new ConfigException("invalid value \"" + parts[0]
-                        + "\" for --auth-token: not one of simple, jwt, or nothing for no tokens");
+                        + "\" for --auth-token: not one of simple, jwt, or empty to disable tokens");
         };
     }
 

@@ -152,7 +152,7 @@ class RolesTest {
                 ByteString.copyFromUtf8(end).toByteArray());
         EtcdError live = verdict(new Access(auth.rules.now(), auth.caller(user)), range);
         EtcdError reopened = verdict(new Access(auth.reopened().now(), auth.caller(user)), range);
-        assertThat(reopened).as("after a start").isEqualTo(live);
+        assertThat(reopened).as("after a restart").isEqualTo(live);
         return live == null;
     }
 

@@ -30,12 +30,12 @@ final class TokenCall extends MemoryCall {
 
     @Override
     protected void received(byte[] message) {
-        throw new AssertionError("nobody answers");
+        throw new AssertionError("no response is expected");
     }
 
     @Override
     public void close(StatusCode code, String message) {
-        throw new AssertionError("nobody answers");
+        throw new AssertionError("no response is expected");
     }
 
     @Override

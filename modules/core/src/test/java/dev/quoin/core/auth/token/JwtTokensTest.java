@@ -56,7 +56,7 @@ class JwtTokensTest {
                 .isInstanceOf(TokenException.class)
                 .hasMessage("auth: token signing attempted with verify-only key");
         host.simulation().runFor(Duration.ofSeconds(62));
-        assertThat(checks.recognise(token, 99)).as("after its end").isNull();
+        assertThat(checks.recognise(token, 99)).as("after expiry").isNull();
     }
 
     @Test
@@ -100,7 +100,7 @@ class JwtTokensTest {
         KeyPair second = pair("ES256");
         write("priv", privatePem(second));
         host.simulation().runFor(LOOK);
-        assertThat(tokens.recognise(old, 1)).as("half of a pair is new").isNotNull();
+        assertThat(tokens.recognise(old, 1)).as("only one of the two key files has changed").isNotNull();
         write("pub", publicPem(second));
         host.simulation().runFor(LOOK);
         assertThat(tokens.recognise(old, 1)).as("signed by the old key").isNull();
@@ -149,8 +149,8 @@ class JwtTokensTest {
         assertRefused("sign-method=ES256", "no key: pub-key and priv-key must be given");
         assertRefused("sign-method=HS256,pub-key=pub", "no key: priv-key must be given");
         assertRefused("sign-method=ES256,priv-key=rubbish", "not a PEM file");
-        assertRefused("sign-method=ES256,pub-key=priv", "holds a PRIVATE KEY instead of a PUBLIC KEY");
-        assertRefused("sign-method=ES384,pub-key=pub", "the public key is not one for ES384");
+        assertRefused("sign-method=ES256,pub-key=priv", "the PEM file contains a PRIVATE KEY instead of a PUBLIC KEY");
+        assertRefused("sign-method=ES384,pub-key=pub", "the public key cannot be used with ES384");
         assertRefused("sign-method=ES256,priv-key=rsa", "");
     }
 

@@ -62,12 +62,12 @@ class SimpleTokensTest {
                         .recognise("x.1", 1))
                 .isNull();
         assertRefused(
-                "paper", "invalid value \"paper\" for --auth-token: not one of simple, jwt, or nothing for no tokens");
+                "paper", "invalid value \"paper\" for --auth-token: not one of simple, jwt, or empty to disable tokens");
         assertRefused("jwt,ttl", "--auth-token: \"ttl\" is not of the form name=value");
         assertRefused("jwt,ttl=1s,ttl=2s", "--auth-token: ttl is given twice");
         assertRefused(
                 "jwt,sign-method=XX1",
-                "--auth-token: sign-method is \"XX1\" and not one of RS256, RS384, RS512, "
+                "--auth-token: sign-method is \"XX1\", expected one of RS256, RS384, RS512, "
                         + "PS256, PS384, PS512, ES256, ES384, ES512, EdDSA, HS256, HS384, HS512");
         assertRefused(
                 "jwt,sign-method=ES256,ttl=soon",
