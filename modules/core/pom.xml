@@ -13,10 +13,10 @@
 
   <artifactId>quoin-core</artifactId>
   <name>Quoin: core</name>
-  <description>The product: MVCC, transactions, watch, lease, auth rules, the apply loop. Knows no plugin.</description>
+  <description>MVCC, transactions, watches, leases, auth and the apply loop. Depends on no plugin.</description>
 
   <properties>
-    <!-- Both compilers: these tests look for races between threads. -->
+    <!-- Enable both JIT compilers (C1 and C2), because these tests look for races between threads. -->
     <quoin.test.compiler/>
   </properties>
 
@@ -72,7 +72,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- tests/metamorphic runs its nodes by the same fixture -->
+            <!-- tests/metamorphic runs its members with the same fixture. -->
             <goals>
               <goal>test-jar</goal>
             </goals>

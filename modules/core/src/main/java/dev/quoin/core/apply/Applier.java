@@ -64,7 +64,7 @@ public final class Applier implements StateMachine {
     /** The size of the responses in {@link #answers}. */
     private long answerBytes;
 
-    /** Creates a state machine in which one response may take {@code responseBytes} of the heap. */
+    /** Creates a state machine in which one response may use {@code responseBytes} of the heap. */
     public Applier(
             ReplaceableBackend backend,
             Store store,
@@ -122,7 +122,7 @@ public final class Applier implements StateMachine {
                 if (entry.command().length > 0) {
                     applyOne(txn, entry);
                 }
-                // After the request, because its parts are committed with the index and term of the previous entry.
+                // Advance these last: parts of a large request commit with the previous entry's index and term.
                 note(txn, entry.term());
                 txn.applied(entry.index());
             } while (next < entries.size() && !txn.isFull(answerBytes));

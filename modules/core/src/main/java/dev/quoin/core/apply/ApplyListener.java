@@ -19,7 +19,7 @@ public interface ApplyListener {
      */
     void applied(long index);
 
-    /** The apply thread has begun a request that may take long. It ends with the next {@link #committed}. */
+    /** Called when the apply thread starts a long request, which ends with the next {@link #committed}. */
     void applyingLargeRequest();
 
     /** Called on the apply thread after a membership change is applied. */
@@ -29,7 +29,7 @@ public interface ApplyListener {
     void stateReplaced();
 
     /**
-     * Called when this member learns the leader of a term, which is 0 if there is none. Calls are serial and ordered.
+     * Called when this member learns a term's leader; {@code leaderId} is 0 for none. Calls are serial and ordered.
      */
     void leaderChanged(long term, long leaderId);
 }

@@ -70,7 +70,7 @@ public final class Operations {
     /**
      * Creates the operations.
      *
-     * @param etcds the rules of the state machine
+     * @param etcds the version of the state machine rules that is in force
      * @param compacting called before each compaction, unless its revision is in the uncommitted batch
      */
     public Operations(
@@ -110,7 +110,7 @@ public final class Operations {
      * @param asked the operation and its caller, as stored in the log
      * @param index the entry's index in the log
      * @param limit bounds the stored records in the response
-     * @throws dev.quoin.core.answer.RequestException if the request fails; it has changed nothing then
+     * @throws dev.quoin.core.answer.RequestException if the request fails; the state is then unchanged
      */
     byte[] run(StoreTxn txn, Envelope asked, long index, ResponseLimit limit) {
         ByteBuffer request = asked.content();

@@ -26,7 +26,7 @@ public record AuditRecord(
         String text,
         long atNanos,
         long nanos) {
-    /** Replaces the duration of a watch, which runs until its client cancels it. */
+    /** The placeholder duration of a watch, which runs until its client cancels it. */
     public static final long BEGUN = -1;
 
     /** Error messages that mean access was denied, regardless of the status code. */

@@ -46,7 +46,7 @@ public final class Backup implements AutoCloseable {
         return of(Store.open(backend));
     }
 
-    /** The revision of the view. */
+    /** Returns the revision of the backup. */
     public long revision() {
         return view.revision();
     }
@@ -57,7 +57,7 @@ public final class Backup implements AutoCloseable {
         return version == null ? "" : version;
     }
 
-    /** The size of the whole file with its checksum. */
+    /** Returns the size of the whole file, including its checksum. */
     public long size() {
         return file.size() + TRAILER;
     }

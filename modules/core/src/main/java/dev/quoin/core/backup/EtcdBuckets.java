@@ -31,7 +31,7 @@ final class EtcdBuckets {
     /** In {@link #META}, only in files that Quoin wrote: the data directory IDs. etcd ignores it. */
     static final byte[] LIVES = name("quoinLives");
 
-    /** In {@link #CLUSTER}: the version that all members understand, as text. */
+    /** In {@link #CLUSTER}: the cluster version, as text. */
     static final byte[] CLUSTER_VERSION = name("clusterVersion");
     /** In {@link #CLUSTER}: the downgrade in progress, as JSON. */
     static final byte[] DOWNGRADE = name("downgrade");

@@ -138,7 +138,7 @@ final class EtcdConfiguration {
         }
     }
 
-    /** The WAL also holds additions that etcd rejected. Those have left no trace in the database. */
+    /** Adds a member, unless etcd rejected the addition. Such an addition is in the WAL, but not in the database. */
     private void add(Set<Long> role, long id) {
         if (stored.mentions(id) && !voters.contains(id) && !learners.contains(id)) {
             role.add(id);

@@ -65,7 +65,7 @@ public final class EtcdDirectory implements Closeable {
         }
     }
 
-    /** Opens the newest database. A member stopped while installing a snapshot has the received one next to its own. */
+    /** Opens the newest database. A member that stopped while it installed a snapshot has two. */
     private static EtcdFile newest(Path db, Path snap, @Nullable Snapshot snapshot) throws IOException {
         EtcdFile own = EtcdFile.open(db, 0);
         if (snapshot == null || snapshot.getIndex() <= own.consistentIndex()) {
@@ -97,7 +97,6 @@ public final class EtcdDirectory implements Closeable {
         return new EtcdDirectory(database, log, snap, index, term);
     }
 
-    /** The database. */
     public EtcdFile database() {
         return database;
     }
@@ -108,7 +107,7 @@ public final class EtcdDirectory implements Closeable {
         return new MemberIdentity(owner.getClusterID(), owner.getNodeID());
     }
 
-    /** The index of the last entry that the database has applied. */
+    /** Returns the index of the last entry that the database has applied. */
     public long index() {
         return index;
     }

@@ -114,7 +114,7 @@ public final class EtcdFile implements Closeable {
         return bucket;
     }
 
-    /** A value of the bucket {@code meta} with a given size, or null. */
+    /** Returns a value of the {@code meta} bucket, which must have the given size, or null if it is absent. */
     byte @Nullable [] meta(byte[] name, int size) throws IOException {
         byte[] value = required(EtcdBuckets.META).get(name);
         if (value != null && value.length != size) {
@@ -157,12 +157,12 @@ public final class EtcdFile implements Closeable {
         return revision(EtcdBuckets.FINISHED_COMPACT);
     }
 
-    /** The consensus configuration as JSON, or null in files before etcd 3.5. */
+    /** Returns the consensus configuration as JSON, or null in files before etcd 3.5. */
     byte @Nullable [] confState() throws IOException {
         return required(EtcdBuckets.META).get(EtcdBuckets.CONF_STATE);
     }
 
-    /** The version of etcd that wrote the file, empty before etcd 3.6. */
+    /** Returns the etcd version that wrote the file, or an empty string before etcd 3.6. */
     String storageVersion() throws IOException {
         byte[] value = required(EtcdBuckets.META).get(EtcdBuckets.STORAGE_VERSION);
         return value == null ? "" : new String(value, UTF_8);

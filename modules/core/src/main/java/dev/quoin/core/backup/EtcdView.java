@@ -16,7 +16,7 @@ import dev.quoin.protocol.rpc.Member;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The store as etcd's ten buckets. */
+/** Presents the store as etcd's ten buckets. */
 final class EtcdView {
     private final StoreView store;
     private final ReadView view;

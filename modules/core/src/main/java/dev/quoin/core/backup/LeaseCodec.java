@@ -16,7 +16,7 @@ final class LeaseCodec {
 
     private LeaseCodec() {}
 
-    /** etcd's message for a lease. */
+    /** Converts a table row to etcd's lease message. */
     static ByteBuffer toEtcd(ByteBuffer key, ByteBuffer row) {
         ByteBuffer message = ByteBuffer.allocate(MOST);
         put(message, ID, key.getLong(key.position()));

@@ -58,7 +58,7 @@ public final class Alarms {
         return response.build().toByteArray();
     }
 
-    /** The alarms of a type, or of all types for {@link AlarmType#NONE}. */
+    /** Returns the alarms of a type, or of all types for {@link AlarmType#NONE}. */
     public static List<AlarmMember> list(ReadView view, AlarmType type) {
         return list(view, type.getNumber());
     }

@@ -40,7 +40,7 @@ public final class ClusterTable {
         return members;
     }
 
-    /** A member, or null. */
+    /** Returns a member, or null if it does not exist. */
     public static @Nullable Member member(ReadView view, long id) {
         ByteBuffer found = view.get(Tables.MEMBER, Keys.ofLong(id));
         return found == null ? null : parse(found);
@@ -100,7 +100,7 @@ public final class ClusterTable {
         return ids;
     }
 
-    /** The consensus configuration as of the last applied entry. */
+    /** Returns the consensus configuration as of the last applied entry. */
     public static Membership configuration(ReadView view) {
         ByteBuffer found = view.get(Tables.META, CONFIGURATION);
         if (found == null) {
@@ -132,18 +132,18 @@ public final class ClusterTable {
         txn.put(Tables.META, CONFIGURATION, state.toByteArray());
     }
 
-    /** The version that all members understand, or null before one was agreed on. */
+    /** Returns the cluster version, or null if none has been agreed yet. */
     public static @Nullable String version(ReadView view) {
         ByteBuffer found = view.get(Tables.META, VERSION);
         return found == null ? null : US_ASCII.decode(found).toString();
     }
 
-    /** Writes the version that all members understand. */
+    /** Writes the cluster version. */
     public static void version(WriteTxn txn, String version) {
         txn.put(Tables.META, VERSION, version.getBytes(US_ASCII));
     }
 
-    /** The version to which the cluster is being downgraded, or null. */
+    /** Returns the downgrade target version, or null if no downgrade is in progress. */
     public static @Nullable String downgrade(ReadView view) {
         ByteBuffer found = view.get(Tables.META, DOWNGRADE);
         return found == null ? null : US_ASCII.decode(found).toString();

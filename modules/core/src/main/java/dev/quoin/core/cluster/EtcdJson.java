@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdJson {
     private static final String CHANGE = "membership change";
     private static final String PROMOTES = "isPromote";
-    /** etcd has no such field, and skips it. */
+    /** A field that only Quoin writes. etcd ignores it. */
     private static final String MAX_LEARNERS = "maxLearners";
 
     private EtcdJson() {}

@@ -55,7 +55,7 @@ public final class FoundingMembers {
                 && members.stream().anyMatch(member -> member.getID() == identity.memberId());
     }
 
-    /** The changes with which every member's log begins. */
+    /** Returns the membership changes at the start of every member's log. */
     public List<MemberChange> changes() {
         return members.stream()
                 .map(member -> new MemberChange(

@@ -18,7 +18,7 @@ public record MemberInfo(MemberIdentity identity, String name, List<String> clie
         clientUrls = List.copyOf(clientUrls);
     }
 
-    /** The member's id. */
+    /** Returns the member ID. */
     public long id() {
         return identity.memberId();
     }

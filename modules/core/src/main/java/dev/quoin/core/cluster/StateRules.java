@@ -56,7 +56,7 @@ public final class StateRules {
         return now >= NEWEST;
     }
 
-    /** The rules that a state is under. */
+    /** Returns the rules version stored in a state. */
     private static int of(ReadView state) {
         ByteBuffer found = state.get(Tables.META, ROW);
         int rules = found == null ? 0 : (int) found.getLong(found.position());
@@ -67,7 +67,7 @@ public final class StateRules {
         return rules;
     }
 
-    /** Durably puts a state that comes from etcd under etcd's rules. */
+    /** Durably marks a state imported from etcd as following etcd's rules. */
     public static void takeOver(StorageBackend state) {
         try (WriteTxn txn = state.begin()) {
             write(txn, ETCDS);

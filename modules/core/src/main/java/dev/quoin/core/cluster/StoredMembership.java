@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoredMembership {
     private StoredMembership() {}
 
-    /** Returns one line that describes the difference and the remedy, or null if the quorum is right. */
+    /** Returns one line that describes the difference and the remedy, or null if the two agree. */
     public static @Nullable String conflict(ReadView view) {
         Membership configuration = ClusterTable.configuration(view);
         List<Member> members = ClusterTable.members(view);

@@ -25,7 +25,7 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
- * The Election service. The oldest candidate leads, as long as its key is there with the creation revision that it had.
+ * The Election service. The oldest candidate is the leader while its key exists with the same create revision.
  */
 public final class ElectionService {
     private final Contenders contenders;

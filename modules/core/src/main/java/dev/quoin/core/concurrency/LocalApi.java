@@ -76,7 +76,7 @@ public final class LocalApi {
                 }));
         WatchRequest create =
                 WatchRequest.newBuilder().setCreateRequest(request).build();
-        // A listener must not be called from inside a method of its call, which open may still be in.
+        // Defer the message, because a listener must not be called from inside a method of its call.
         client.loop().execute(() -> stream.onMessage(ByteBuffer.wrap(create.toByteArray())));
         return () -> client.loop().execute(stream::onCancel);
     }

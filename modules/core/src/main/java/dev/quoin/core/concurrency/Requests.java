@@ -7,7 +7,7 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RequestOp;
 
-/** The requests that locks and elections are made of. */
+/** Builds the KV requests that implement locks and elections. */
 final class Requests {
     private static final byte[] EVERYTHING_AFTER = {0};
 
@@ -18,12 +18,12 @@ final class Requests {
         return name.concat(ByteString.copyFromUtf8("/"));
     }
 
-    /** The key of a contender. */
+    /** Returns the key of a contender. */
     static ByteString key(ByteString prefix, long lease) {
         return prefix.concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
     }
 
-    /** The end of the range of all keys that begin with a prefix. */
+    /** Returns the range end that selects all keys with a prefix. */
     static ByteString end(ByteString prefix) {
         byte[] bytes = prefix.toByteArray();
         for (int last = bytes.length - 1; last >= 0; last--) {
@@ -35,7 +35,7 @@ final class Requests {
         return ByteString.copyFrom(EVERYTHING_AFTER);
     }
 
-    /** The oldest key below a prefix. */
+    /** Returns a request for the oldest key under a prefix. */
     static RangeRequest oldest(ByteString prefix) {
         return byAge(prefix, RangeRequest.SortOrder.ASCEND).build();
     }

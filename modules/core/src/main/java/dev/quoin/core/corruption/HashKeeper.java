@@ -81,7 +81,7 @@ public final class HashKeeper implements AutoCloseable {
         }
     }
 
-    /** The last compaction whose hash is known, or null. */
+    /** Returns the last compaction whose hash is known, or null. */
     synchronized @Nullable HashPoint lastCompaction() {
         return lastCompaction;
     }

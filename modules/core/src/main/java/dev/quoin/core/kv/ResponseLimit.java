@@ -11,7 +11,7 @@ import dev.quoin.core.answer.RequestException;
  * one thread.
  */
 public final class ResponseLimit implements AutoCloseable {
-    /** Half of the heap that the buffer around a record takes, because {@link #reserve} doubles it. */
+    /** Half of the heap overhead of a record's buffer, because {@link #reserve} doubles the value. */
     private static final int RECORD_OVERHEAD = 48;
 
     private final HeapBudget heap;

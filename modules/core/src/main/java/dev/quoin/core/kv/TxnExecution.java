@@ -85,7 +85,7 @@ public final class TxnExecution {
      * @param header encodes the response header for the revision after the transaction
      * @return the encoded response, which is incomplete if the limit {@linkplain ResponseLimit#omitsRecords omits
      *     records}
-     * @throws RequestException if an operation in a chosen branch is invalid; nothing has changed then
+     * @throws RequestException if an operation in a chosen branch is invalid; the state is then unchanged
      */
     public byte[] run(Headers header) {
         decide(request);
@@ -159,7 +159,7 @@ public final class TxnExecution {
         return new ResponseParts().message(field, response);
     }
 
-    /** A range changes nothing, so it is skipped if the response will not be sent. */
+    /** Executes a range. It changes nothing, so it is skipped if the response will not be sent. */
     private ResponseParts range(RequestOp op) {
         ResponseParts response = new ResponseParts();
         if (limit.omitsRecords()) {

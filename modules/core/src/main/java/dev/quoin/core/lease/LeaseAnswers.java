@@ -86,7 +86,7 @@ public final class LeaseAnswers {
         }
     }
 
-    /** The renewal of a known lease does not wait for the apply thread, which may be busy for longer than the TTL. */
+    /** Selects a renewal's barrier. A known lease does not wait for the apply thread, as that may exceed its TTL. */
     private LinearizableReads barrierFor(LeaseKeepAliveRequest request) {
         return lessor.knows(request.getID()) ? renewals : reads;
     }

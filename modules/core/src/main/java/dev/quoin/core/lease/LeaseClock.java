@@ -16,7 +16,7 @@ final class LeaseClock {
     private volatile State state = new State(0, false, 0);
 
     /**
-     * The stops of the clock.
+     * The time for which the clock has been stopped.
      *
      * @param stoppedNanos the total time for which earlier batches stopped the clock
      * @param applying whether a batch is being applied

@@ -34,9 +34,9 @@ import java.util.function.Supplier;
  * clients are encoded into the transport's memory, which has its own limit.
  */
 public final class LeaseScans {
-    /** An event loop lists the keys of a lease itself if they take no more than this in the response. */
+    /** The maximum response size for which the event loop lists the keys of a lease itself. */
     private static final int MAX_LOOP_BYTES = 8 << 10;
-    /** A response to a peer is one array on the heap. */
+    /** The maximum size of a response to a peer, which is one array on the heap. */
     private static final int MAX_PEER_BYTES = 8 << 20;
 
     private static final int CHUNK_BYTES = 240 << 10;
@@ -195,7 +195,7 @@ public final class LeaseScans {
                 requireWanted(call);
                 scan.accept(view);
             } catch (RuntimeException e) {
-                // Ending a cancelled call also returns the memory that it lent.
+                // Failing a cancelled call also frees its transport buffers.
                 Answers.fail(call, e);
             }
         });
@@ -204,7 +204,7 @@ public final class LeaseScans {
         }
     }
 
-    /** The keys of leases have no history, so a view is of use only between large requests. This may wait for one. */
+    /** Opens a view with no partly applied request, because the lease key index has no history. May block. */
     private StoreView openOnReader() {
         StoreView view = store.openView();
         if (view.isHead(view.revision())) {

@@ -150,7 +150,7 @@ public final class Lessor implements AutoCloseable {
     /**
      * Runs a task on the agent after the take-over has begun or leadership is lost.
      *
-     * @return false if too many tasks wait; the task does not run then
+     * @return false if too many tasks wait; the task then does not run
      */
     boolean deferUntilTakeOver(Runnable task) {
         synchronized (this) {
@@ -187,7 +187,7 @@ public final class Lessor implements AutoCloseable {
         return leading;
     }
 
-    /** Returns the current take-over, or null. A response is valid only if this did not change while it was made. */
+    /** Returns the primary lessor, or null. A response is valid only if this did not change while it was built. */
     @Nullable
     PrimaryLessor primary() {
         return primary;
@@ -236,7 +236,7 @@ public final class Lessor implements AutoCloseable {
     }
 
     /**
-     * Announces work that may keep the apply thread busy for long. Leases age by at most half a second from now until
+     * Reports that the apply thread may be busy for a long time. Leases age by at most half a second from now until
      * {@link #committed}. Apply thread only.
      */
     public void applying() {

@@ -7,9 +7,9 @@ package dev.quoin.core.lease;
 final class TimedLease {
     final long id;
     final long ttlSeconds;
-    /** When the expiry queue next looks at this lease. The lessor's agent writes it, only outside that queue. */
+    /** The time of the next expiry check. The lessor's agent writes it, and only while the lease is not queued. */
     long expiryCheckAt;
-    /** When the next checkpoint is due. Used only by the lessor's agent. */
+    /** The time of the next checkpoint. Used only by the lessor's agent. */
     long checkpointAt;
 
     private volatile long endsAt;

@@ -58,7 +58,7 @@ public final class Node implements AutoCloseable {
         Member.getDefaultInstance();
     }
 
-    /** The tables that the backend must be opened with. */
+    /** Returns the tables that the backend must be opened with. */
     public static List<Table> tables() {
         return Tables.ALL;
     }
@@ -73,7 +73,7 @@ public final class Node implements AutoCloseable {
         return services.pages;
     }
 
-    /** The state of consensus as this member knows it. */
+    /** Returns this member's view of the consensus status. */
     public ConsensusStatus consensus() {
         return log.consensus.status();
     }

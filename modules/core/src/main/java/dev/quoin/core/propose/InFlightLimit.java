@@ -24,7 +24,7 @@ final class InFlightLimit {
     /** Keeps the number of small requests in flight below the capacity of the consensus engine's queue. */
     private static final int REQUEST_COST = 2048;
 
-    /** Applying a key takes time however small the key is. */
+    /** The fixed cost of each operation in a transaction, because even a small key takes time to apply. */
     private static final int OPERATION_COST = 512;
 
     /** The limit aims at a latency of the request timeout divided by this. */

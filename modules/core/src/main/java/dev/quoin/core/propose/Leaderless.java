@@ -15,7 +15,7 @@ final class Leaderless {
     private final ArrayDeque<Command> commands = new ArrayDeque<>();
     private long bytes;
 
-    /** A command, and the id of its request. */
+    /** A command and its request ID. */
     record Command(long id, byte[] encoded) {}
 
     /**

@@ -131,7 +131,7 @@ public final class Proposer {
         }
     }
 
-    /** Waiting behind requests that are being applied does not count towards the timeout. Waiting in an outage does. */
+    /** Returns the deadline of a queued request. Its timeout restarts whenever another request is applied. */
     private long deadline(WaitingRequests.Request request) {
         long progress = inFlight.lastProgress();
         return (progress - request.arrivalNanos() > 0 ? progress : request.arrivalNanos()) + timeoutNanos;

@@ -45,7 +45,7 @@ final class MeasuredRange implements PacedStream.Pieces {
         tail = read.tail();
         size = Math.toIntExact(read.size() + tail.size());
         head = read.head();
-        // Otherwise its cursor would pin obsolete backend memory until the client has read everything.
+        // Close the read, or its cursor would pin obsolete backend memory until the client has read everything.
         read.close();
     }
 

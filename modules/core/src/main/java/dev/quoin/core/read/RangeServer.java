@@ -86,7 +86,7 @@ public final class RangeServer {
         try {
             return read.step(tuning.loopKeys(), LOOP_BYTES, false);
         } catch (RuntimeException e) {
-            // Otherwise its share of the heap budget would be lost for good.
+            // Close the read, or its share of the heap budget would leak.
             read.close();
             throw e;
         }

@@ -58,7 +58,7 @@ public final class Readers implements AutoCloseable {
         return waiting.get() > 0;
     }
 
-    /** Returns true once the node waits for these threads to end. A read that is not sliced must poll this. */
+    /** Returns true once these threads are shutting down. A read that is not sliced must poll this. */
     public boolean isClosing() {
         return closing;
     }

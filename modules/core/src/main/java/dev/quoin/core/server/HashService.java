@@ -22,7 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** The methods of the Maintenance service that hash all keys, on a thread apart from other reads. */
+/** The methods of the Maintenance service that hash all keys, on a dedicated thread. */
 public final class HashService {
     private final Store store;
     private final ResponseHeaders headers;

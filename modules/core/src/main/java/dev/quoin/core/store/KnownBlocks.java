@@ -14,9 +14,9 @@ final class KnownBlocks {
     private final TreeMap<byte[], Block> blocks = new TreeMap<>(Arrays::compareUnsigned);
     private final int most;
 
-    /** A run of neighbouring keys. */
+    /** A run of adjacent keys. */
     static final class Block {
-        /** Its first key. */
+        /** The first key of the block. */
         final byte[] start;
         /** The first key of the next block; null for the last one. */
         byte @Nullable [] end;

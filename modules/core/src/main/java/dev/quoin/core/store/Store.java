@@ -174,7 +174,7 @@ public final class Store {
 
     /**
      * Returns the size of all versions of all keys in bytes, which is exact and equal on all members and backends.
-     * Until that size is known, returns the backend's figure for its files.
+     * Until that size is known, returns the size that the backend reports.
      */
     public long inUseBytes() {
         long known = size.bytes();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * writes to other tables only after its last change of a key, because only changes of keys can be rolled back.
  */
 public final class StoreTxn extends StoreView {
-    /** Deletions look up this many bytes of keys at a time, at most. */
+    /** The maximum number of bytes that a deletion reads at a time. */
     private static final int CHUNK_BYTES = 256 << 10;
 
     private final Store store;
@@ -336,7 +336,7 @@ public final class StoreTxn extends StoreView {
         return batchBytes + otherBytes > partBytes;
     }
 
-    /** Returns a scan that counts as {@linkplain Store#progress progress}, because a request can scan for long. */
+    /** Returns a scan that counts as {@linkplain Store#progress progress}, because a scan can take a long time. */
     @Override
     public KeyScan scan(KeyRange range, long atRevision) {
         KeyScan scan = super.scan(range, atRevision);

@@ -100,7 +100,7 @@ public class StoreView implements AutoCloseable {
     }
 
     /**
-     * Returns the version that a revision made of a key. Its row is known, so this needs no cursor as {@link #at} does.
+     * Returns the version of a key that was written at exactly this revision. Unlike {@link #at}, needs no cursor.
      */
     public @Nullable ByteBuffer madeAt(byte[] key, long modRevision) {
         ByteBuffer head = headRow(key);

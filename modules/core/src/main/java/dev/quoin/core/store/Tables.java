@@ -7,29 +7,29 @@ import java.util.List;
 public final class Tables {
     /** User key → the latest version, an encoded KeyValue. */
     public static final Table HEAD = new Table(0, "head");
-    /** {@link HistoryKey} → a superseded version, or nothing for a deletion. */
+    /** {@link HistoryKey} → a superseded version, or an empty value for a deletion. */
     public static final Table HISTORY = new Table(1, "history", true);
     /** {@link LogRow} key (revision, user key) → the change of that key. */
     public static final Table LOG = new Table(2, "log", true);
-    /** Lease id → grant. */
+    /** Lease ID → granted and remaining TTL. */
     public static final Table LEASE = new Table(3, "lease");
-    /** Lease id, user key → nothing. */
+    /** Lease ID, user key → empty value. */
     public static final Table LEASE_KEY = new Table(4, "lease_key");
     /** Single values, see {@link StoreMeta}. */
     public static final Table META = new Table(5, "meta");
-    /** Member id → member. */
+    /** Member ID → member. */
     public static final Table MEMBER = new Table(6, "member");
-    /** Alarm type, member id → nothing. */
+    /** Alarm type, member ID → one byte if the member raised the alarm automatically, otherwise an empty value. */
     public static final Table ALARM = new Table(7, "alarm");
 
-    /** First key of a block of neighbouring keys → how many it has; see {@link BlockCounts}. */
+    /** First key of a block of adjacent keys → the block's key count; see {@link BlockCounts}. */
     public static final Table COUNT = new Table(8, "count");
 
     /** Setting name → value: whether authentication is enabled, and the auth revision. */
     public static final Table AUTH = new Table(9, "auth");
-    /** Name of a user → user. */
+    /** User name → user. */
     public static final Table AUTH_USER = new Table(10, "auth_user");
-    /** Name of a role → role. */
+    /** Role name → role. */
     public static final Table AUTH_ROLE = new Table(11, "auth_role");
 
     /** All tables, in the order of their ordinals. */

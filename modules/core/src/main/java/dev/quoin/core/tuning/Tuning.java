@@ -20,7 +20,7 @@ import dev.quoin.api.host.Knobs;
  */
 public record Tuning(
         int knownBlocks, int loopKeys, boolean shareViews, int sweepBytes, int compactionRest, int partBytes) {
-    /** The values for tools, which have no host. */
+    /** The default values, for tools that have no host to read them from. */
     public static final Tuning USUAL = of((name, usual) -> usual);
 
     /** Reads the knobs. */

@@ -7,7 +7,7 @@ import dev.quoin.core.store.Store;
 final class Volumes {
     /** A full volume accepts data again above this much free space, so that the state does not flap. */
     private static final long GO_ON_BYTES = 16 << 20;
-    /** For a smaller store the threshold is its size, but at least this much, so that a small volume can recover. */
+    /** The minimum threshold. A small store uses its own size as the threshold, so that a small volume can recover. */
     private static final long LEAST_BYTES = 1 << 20;
 
     private final Store store;

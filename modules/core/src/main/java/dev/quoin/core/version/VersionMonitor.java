@@ -36,7 +36,7 @@ public final class VersionMonitor {
     private static final long EVERY = 4 * SECOND;
     /** The tick interval while the cluster has no version. */
     private static final long SOON = SECOND / 20;
-    /** The tick interval while it has no leader either. A new member cannot serve clients until it has both. */
+    /** The tick interval with no version and no leader. A new member cannot serve clients until it has both. */
     private static final long AT_ONCE = SECOND / 500;
     /** The maximum wait for RPCs or a proposal. Both time out earlier. */
     private static final long PATIENCE = 30 * SECOND;

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The events that one watch wants of a revision that is too large for memory, read from the store page by page.
+ * Reads one watch's events from the store page by page, for a revision that is too large for memory.
  *
  * <p>The {@code watch-log} thread runs {@link #readPage}, and the hub calls the other methods between two reads. No
  * view stays open between pages, because a slow client would pin the backend's memory and disk space.

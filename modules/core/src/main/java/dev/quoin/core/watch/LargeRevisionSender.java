@@ -86,7 +86,7 @@ final class LargeRevisionSender {
         this.wake = wake;
     }
 
-    /** Takes a watch that has been sent everything before a large revision. */
+    /** Queues a large revision for a watch that has received all earlier events. */
     void add(Watcher watcher, long revision) {
         watchers.setBehind(watcher, Watcher.State.AT_LARGE_REVISION);
         watcher.next = revision;
@@ -241,7 +241,7 @@ final class LargeRevisionSender {
         queue.mode = Mode.UNDECIDED;
         if (queue.stream.isReserved) {
             queue.stream.isReserved = false;
-            // Requests and other watches of the stream have waited.
+            // Resume the stream's requests and other watches, which were blocked.
             queue.stream.onReady();
         }
     }

@@ -123,7 +123,7 @@ final class WatchStream implements CallListener {
         return !ended && !gone && !isReserved && call.isReady();
     }
 
-    /** The next request, or null. */
+    /** Returns the next request, or null. */
     @Nullable
     WatchRequest nextRequest() {
         WatchRequest request = requests.poll();

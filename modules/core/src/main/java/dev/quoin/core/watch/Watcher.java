@@ -7,17 +7,17 @@ import org.jspecify.annotations.Nullable;
 final class Watcher {
     /** The delivery state of a watch. */
     enum State {
-        /** Is up to date, and receives new events as they are applied. */
+        /** The watch is up to date, and receives new events as they are applied. */
         LIVE,
-        /** Is behind and waits for its turn to catch up. */
+        /** The watch is behind and waits for its turn to catch up. */
         QUEUED,
-        /** Is behind and waits for its stream to become writable. */
+        /** The watch is behind and waits for its stream to become writable. */
         PARKED,
-        /** Is behind, and its missed revisions are being read. */
+        /** The watch is behind, and its missed revisions are being read. */
         CATCHING_UP,
-        /** Is behind, and is being sent a revision that is too large for memory. */
+        /** The watch is behind, and is being sent a revision that is too large for memory. */
         AT_LARGE_REVISION,
-        /** Has ended. */
+        /** The watch has ended. */
         CLOSED
     }
 

@@ -26,7 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A store with a random history: keys set, deleted, set and deleted at once, leases, compactions. */
+/** A store with a random history: puts, deletions, both in one revision, leases and compactions. */
 final class RandomStore {
     private final Random random;
     private final Store store = Store.open(backend());

@@ -71,7 +71,7 @@ class MemberChangesTest {
         assertThat(veto(learner(2, 1))).isEqualTo(MemberVeto.TOO_MANY_LEARNERS);
         assertThat(apply(promotion(1))).isTrue();
         assertThat(apply(learner(2, 1))).isTrue();
-        // Voters are not counted, nor limited.
+        // The limit does not apply to voters.
         assertThat(veto(voter(3))).isNull();
     }
 

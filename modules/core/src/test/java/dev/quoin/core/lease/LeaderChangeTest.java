@@ -163,7 +163,7 @@ class LeaderChangeTest {
     void newLeaderServesAnyLeaseDuringTakeOver() {
         grantMany();
         leader.leading(true);
-        // Nothing of the take-over has run yet.
+        // No step of the take-over has run yet.
         assertThat(leader.secondsLeft(MANY)).isEqualTo(HOUR + EXTENSION.toSeconds());
         assertThat(renew(MANY / 2)).containsExactly(HOUR);
         grant(MANY + 1, 10);

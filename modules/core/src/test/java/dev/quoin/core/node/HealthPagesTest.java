@@ -39,7 +39,7 @@ class HealthPagesTest {
     }
 
     @Test
-    void anAlarmIsNamedUnlessItIsExcluded() {
+    void reportsAlarmUnlessExcluded() {
         alarm(AlarmType.NOSPACE, 7);
         assertThat(get("/health", Map.of())).isEqualTo("503 {\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}\n");
         assertThat(get("/health", Map.of("exclude", List.of("NOSPACE")))).startsWith("200 ");

@@ -39,7 +39,7 @@ final class NodeFixture implements AutoCloseable {
     private @Nullable ScriptedLog log;
     private int viewsOnEngineThread;
 
-    /** A machine with a backend in memory. */
+    /** A simulated machine with an in-memory backend. */
     static final class Place implements BackendHome {
         final SimHost host = SimHost.alone(1);
         private final Consumer<WriteTxn> content;
@@ -50,7 +50,7 @@ final class NodeFixture implements AutoCloseable {
             this(nothing -> {});
         }
 
-        /** @param content writes what the backend holds before a node opens it */
+        /** @param content writes the initial content of the backend */
         Place(Consumer<WriteTxn> content) {
             this.content = content;
         }
@@ -99,7 +99,7 @@ final class NodeFixture implements AutoCloseable {
         this(options, audit, new Place());
     }
 
-    /** A node on a machine whose backend may hold something already. */
+    /** Starts a member on a machine whose backend may already contain data. */
     NodeFixture(FeatureOptions options, AuditHook audit, Place place) {
         this.place = place;
         host = place.host;

@@ -97,7 +97,7 @@ class MembershipCheckTest {
     }
 
     @Test
-    void refusesIfTheClusterWentOnWithoutIt() {
+    void refusesIfClusterNoLongerListsThisMember() {
         serve(2, CLUSTER, 2, 4);
         assertThat(check()).contains("disagrees with its peer at http://m2:2380");
     }

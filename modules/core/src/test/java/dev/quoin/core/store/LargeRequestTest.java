@@ -191,7 +191,7 @@ class LargeRequestTest {
         store.commit(txn, index);
     }
 
-    /** Puts, then deletions of ranges or of a lease's keys, which may hit the keys that were just put. */
+    /** Puts keys, and then deletes ranges or a lease's keys, which may include the keys just put. */
     private static Consumer<StoreTxn> request(int seed, int number) {
         return txn -> {
             Random random = new Random(1000L * seed + number);
@@ -223,7 +223,7 @@ class LargeRequestTest {
         return new String(key, UTF_8);
     }
 
-    /** Everything that clients can read: gets, lists, counts, the hash, and past events. */
+    /** Returns everything that clients can read: gets, lists, counts, the hash, and past events. */
     private static List<String> reads(Store store) {
         List<String> seen = new ArrayList<>();
         StoreView view = store.openView();
@@ -247,7 +247,7 @@ class LargeRequestTest {
         return seen;
     }
 
-    /** All rows. A count row of zero is left out, because it means the same as no row. */
+    /** Returns all rows. A count row of zero is left out, because it means the same as no row. */
     private static List<String> rows(StorageBackend backend) {
         List<String> rows = new ArrayList<>();
         try (ReadView view = backend.openView()) {

@@ -87,7 +87,7 @@ class WatchPastTest {
     }
 
     @Test
-    void aWatchMayBeginAtTheCompactedRevisionButNotBefore() {
+    void watchCanStartAtCompactedRevisionButNotEarlier() {
         putThrough(6);
         fixture.compact(4);
         TestCall stream = fixture.stream();

@@ -111,7 +111,7 @@ public final class Access {
         }
     }
 
-    /** Returns the caller's grants, or null while authentication is off. A caller of an earlier revision is refused. */
+    /** Returns the caller's grants, or null if authentication is off. Rejects a caller with a stale auth revision. */
     private @Nullable Grants grants() {
         if (!rules.enabled()) {
             return null;

@@ -65,7 +65,7 @@ final class AuthFixture {
         }
     }
 
-    /** Applies an operation; null when it succeeded. */
+    /** Applies an operation, and returns its error, or null on success. */
     @Nullable
     EtcdError apply(int operation, MessageLite request, Caller caller) {
         StoreTxn txn = store.begin();

@@ -117,7 +117,7 @@ class RolesTest {
     }
 
     @Test
-    void enablingNeedsRoot() {
+    void enablingAuthRequiresRootUser() {
         assertThat(auth.enable()).isEqualTo(EtcdError.ROOT_USER_NOT_EXIST);
         auth.addUser("root");
         assertThat(auth.enable()).isEqualTo(EtcdError.ROOT_ROLE_NOT_EXIST);

@@ -24,7 +24,7 @@ class UsersTest {
     private final AuthFixture auth = new AuthFixture();
 
     @Test
-    void aUserIsStoredAsEtcdStoresIt() {
+    void storesUserInEtcdFormat() {
         assertThat(auth.addUser("u")).isNull();
         assertThat(auth.user("u"))
                 .isEqualTo(User.newBuilder()
@@ -102,7 +102,7 @@ class UsersTest {
     }
 
     @Test
-    void aUserSeesItselfAndRootSeesAll() {
+    void showsUserOnlyToItselfAndRoot() {
         auth.on();
         auth.addUser("u");
         assertThat(get("u", auth.caller("u"))).isNull();
