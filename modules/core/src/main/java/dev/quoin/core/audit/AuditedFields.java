@@ -90,8 +90,11 @@ final class AuditedFields {
             } else if (number == end) {
                 endFrom = at.from();
                 endTo = at.to();
-            } else if (number <= HIGHEST_FIELD && fields[number] instanceof Field field) {
-                field.take(message, at, targets);
+            } else if (number <= HIGHEST_FIELD) {
+                Field field = fields[number];
+                if (field != null) {
+                    field.take(message, at, targets);
+                }
             }
         }
         if (keyFrom < keyTo || endFrom < endTo) {

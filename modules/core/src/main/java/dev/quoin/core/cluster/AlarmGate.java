@@ -16,6 +16,8 @@ public final class AlarmGate {
     private boolean exhausted;
     private boolean corrupt;
 
+    private AlarmGate() {}
+
     /** Creates a gate from the alarms in the store. */
     public static AlarmGate of(Store store) {
         AlarmGate capacity = new AlarmGate();

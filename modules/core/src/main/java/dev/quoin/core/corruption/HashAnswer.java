@@ -13,31 +13,41 @@ record HashAnswer(State state, int hash) {
     static final HashAnswer GONE = new HashAnswer(State.GONE, 0);
     static final HashAnswer SILENT = new HashAnswer(State.SILENT, 0);
 
-    /** The availability of a hash. The ordinals are part of the wire format. */
+    /** The availability of a hash. The codes are part of the wire format. */
     enum State {
         /** The hash is available. */
-        KNOWN,
+        KNOWN(0),
         /** The hash is being computed, or the member has not reached the revision yet. */
-        PENDING,
+        PENDING(1),
         /** The member has compacted past the requested point. */
-        GONE,
+        GONE(2),
         /** The member did not respond. Never sent. */
-        SILENT
+        SILENT(3);
+
+        private final byte code;
+
+        State(int code) {
+            this.code = (byte) code;
+        }
     }
 
     byte[] encode() {
         return ByteBuffer.allocate(1 + Integer.BYTES)
-                .put((byte) state.ordinal())
+                .put(state.code)
                 .putInt(hash)
                 .array();
     }
 
     /** Decodes a response. A malformed response counts as {@code SILENT}. */
     static HashAnswer decode(byte[] bytes) {
-        if (bytes.length != 1 + Integer.BYTES || bytes[0] < 0 || bytes[0] >= State.SILENT.ordinal()) {
+        if (bytes.length != 1 + Integer.BYTES) {
             return SILENT;
         }
-        ByteBuffer fields = ByteBuffer.wrap(bytes);
-        return new HashAnswer(State.values()[fields.get()], fields.getInt());
+        for (State known : State.values()) {
+            if (known != State.SILENT && known.code == bytes[0]) {
+                return new HashAnswer(known, ByteBuffer.wrap(bytes).getInt(1));
+            }
+        }
+        return SILENT;
     }
 }

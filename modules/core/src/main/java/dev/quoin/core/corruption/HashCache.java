@@ -17,6 +17,9 @@ public final class HashCache {
 
     private final Map<Long, KeyHash.Result> told = new LinkedHashMap<>();
 
+    /** Creates an empty cache. */
+    public HashCache() {}
+
     /**
      * Returns the hash at a revision.
      *

@@ -84,9 +84,9 @@ final class HealthPage implements PageHandler {
 
     private synchronized void count(boolean ok) {
         if (ok) {
-            successes.set(++succeeded);
+            successes.set((double) ++succeeded);
         } else {
-            failures.set(++failed);
+            failures.set((double) ++failed);
         }
     }
 }

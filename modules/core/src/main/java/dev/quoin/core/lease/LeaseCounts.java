@@ -12,4 +12,7 @@ public final class LeaseCounts {
     public final LongAdder renewed = new LongAdder();
     /** Leases that expired while this member was the leader. */
     public final LongAdder expired = new LongAdder();
+
+    /** Creates counters that start at 0. */
+    public LeaseCounts() {}
 }

@@ -211,7 +211,7 @@ public final class Lessor implements AutoCloseable {
     /** Records a grant in the current batch. Apply thread only. */
     void granted(LeaseTable.Row row) {
         counts.granted.increment();
-        ttls.observe(row.ttlSeconds());
+        ttls.observe((double) row.ttlSeconds());
         fresh.put(row.id(), row);
     }
 

@@ -7,6 +7,9 @@ public final class Removal {
     private boolean removed;
     private @Nullable Runnable task;
 
+    /** Creates a tracker for a member that has not been removed. */
+    public Removal() {}
+
     /** Records that this member was removed. Later calls have no effect. */
     public void happened() {
         Runnable first;

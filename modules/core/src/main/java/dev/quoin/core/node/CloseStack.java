@@ -11,6 +11,9 @@ public final class CloseStack implements AutoCloseable {
 
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
+    /** Creates an empty stack. */
+    public CloseStack() {}
+
     /** Adds a newly opened component and returns it. */
     public <T extends AutoCloseable> T add(T part) {
         parts.push(part);

@@ -17,6 +17,9 @@ public final class EitherLanguage {
 
     private final Set<URI> etcds = ConcurrentHashMap.newKeySet();
 
+    /** Creates a client that knows no etcd members yet. */
+    public EitherLanguage() {}
+
     /** Sends an RPC through a transport. */
     public void ask(PeerTransport transport, URI peer, String method, byte[] request, Completion<byte[]> done) {
         if (!etcds.isEmpty() && etcds.contains(peer)) {

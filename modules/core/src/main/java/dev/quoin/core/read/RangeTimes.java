@@ -70,6 +70,7 @@ public final class RangeTimes {
     }
 
     private static String millis(long nanos) {
-        return nanos / 1000 / 1000.0 + "ms";
+        long micros = nanos / 1000;
+        return micros / 1000.0 + "ms";
     }
 }

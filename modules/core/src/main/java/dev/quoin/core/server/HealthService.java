@@ -25,6 +25,9 @@ public final class HealthService {
             .setStatus(ServingStatus.SERVICE_UNKNOWN)
             .build();
 
+    /** Creates the service. */
+    public HealthService() {}
+
     public void register(ApiMethods methods) {
         methods.unary(EtcdMethods.HEALTH_CHECK, HealthService::check);
         methods.unary(

@@ -111,6 +111,7 @@ public final class ReflectionService {
                         .build();
     }
 
+    @SuppressWarnings("EnumOrdinal") // The API defines the ordinal of a StatusCode as its gRPC number.
     private static ServerReflectionResponse error(
             ServerReflectionResponse.Builder answer, StatusCode code, String text) {
         return answer.setErrorResponse(

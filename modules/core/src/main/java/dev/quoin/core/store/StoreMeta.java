@@ -24,6 +24,7 @@ enum StoreMeta {
     /** The revision of the last finished compaction, whose obsolete versions have all been removed. */
     COMPACTED_DONE("compacted_done");
 
+    @SuppressWarnings("ImmutableEnumChecker") // The array is never modified.
     private final byte[] key;
 
     StoreMeta(String name) {

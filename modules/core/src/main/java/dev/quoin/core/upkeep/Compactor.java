@@ -108,7 +108,8 @@ public final class Compactor implements AutoCloseable {
             if (done) {
                 totals.observe((clock.nanoTime() - steppingSince) / NANOS_A_MILLI);
                 steppingSince = -1;
-                last.set(clock.wallMillis() / 1000);
+                long unixSeconds = clock.wallMillis() / 1000;
+                last.set((double) unixSeconds);
                 LOG.atInfo()
                         .addKeyValue("compact-revision", store.compactedDone())
                         .log("finished scheduled compaction");

@@ -77,7 +77,7 @@ final class EventResponses {
         int begin = piece.from();
         while (begin < piece.to()) {
             int end = begin + 1;
-            long size = overhead + delivery.encoded(begin).length;
+            long size = (long) overhead + delivery.encoded(begin).length;
             while (end < piece.to() && size + delivery.encoded(end).length < limits.fragmentBytes()) {
                 size += delivery.encoded(end++).length;
             }

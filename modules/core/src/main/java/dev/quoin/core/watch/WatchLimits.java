@@ -71,7 +71,7 @@ public record WatchLimits(
     /** Returns the limits for a maximum request size and a heap budget for events. */
     public static WatchLimits of(int maxRequestBytes, long heapBytes) {
         // Every slow watcher may hold its own response in memory.
-        int responseBytes = (int) Math.clamp(heapBytes / 48, 64 << 10, 1 << 20);
+        int responseBytes = Math.clamp(heapBytes / 48, 64 << 10, 1 << 20);
         return new WatchLimits(
                 Duration.ofMinutes(10),
                 100_000,

@@ -102,8 +102,10 @@ final class RandomStore {
         }
         apply(txn -> txn.compact(upTo));
         Compaction compaction = new Compaction(store, 10, new TestClock());
-        for (int i = 0; i < steps && !compaction.step(); i++) {
-            continue;
+        for (int i = 0; i < steps; i++) {
+            if (compaction.step()) {
+                return;
+            }
         }
     }
 

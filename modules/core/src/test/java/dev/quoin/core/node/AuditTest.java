@@ -1,5 +1,6 @@
 package dev.quoin.core.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -114,7 +115,8 @@ class AuditTest {
 
     private static String text(AuditRecord record) {
         String ranges = record.targets().ranges().stream()
-                .map(range -> new String(range.key()) + (range.end().length == 0 ? "" : ".." + new String(range.end())))
+                .map(range -> new String(range.key(), UTF_8)
+                        + (range.end().length == 0 ? "" : ".." + new String(range.end(), UTF_8)))
                 .collect(Collectors.joining(", ", "[", "]"));
         String details = record.targets().details().stream()
                 .map(detail -> detail.name() + "=" + detail.value())

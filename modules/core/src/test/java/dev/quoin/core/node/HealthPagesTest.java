@@ -30,8 +30,13 @@ class HealthPagesTest {
         assertThat(get("/health", Map.of())).isEqualTo("200 {\"health\":\"true\",\"reason\":\"\"}");
         assertThat(get("/livez", Map.of())).isEqualTo("200 ok\n");
         assertThat(get("/readyz", Map.of("verbose", List.of(""))))
-                .isEqualTo("200 [+]data_corruption ok\n[+]serializable_read ok\n[+]linearizable_read ok\n"
-                        + "[+]non_learner ok\nok\n");
+                .isEqualTo("""
+                        200 [+]data_corruption ok
+                        [+]serializable_read ok
+                        [+]linearizable_read ok
+                        [+]non_learner ok
+                        ok
+                        """);
         assertThat(get("/readyz/linearizable_read", Map.of())).isEqualTo("200 ok\n");
         assertThat(get("/version", Map.of()))
                 .isEqualTo("200 {\"etcdserver\":\"3.7.1\",\"etcdcluster\":\"3.7.0\",\"storage\":\"3.7.0\"}");
@@ -48,8 +53,12 @@ class HealthPagesTest {
         assertThat(get("/health", Map.of("exclude", List.of("", "NOSPACE"))))
                 .isEqualTo("503 {\"health\":\"false\",\"reason\":\"ALARM CORRUPT\"}\n");
         assertThat(get("/readyz", Map.of("exclude", List.of("linearizable_read", "unknown"))))
-                .isEqualTo("503 [-]data_corruption failed: alarm activated: CORRUPT\n[+]serializable_read ok\n"
-                        + "[+]non_learner ok\n\n");
+                .isEqualTo("""
+                        503 [-]data_corruption failed: alarm activated: CORRUPT
+                        [+]serializable_read ok
+                        [+]non_learner ok
+
+                        """);
         assertThat(get("/readyz", Map.of("exclude", List.of("data_corruption"))))
                 .isEqualTo("200 ok\n");
     }

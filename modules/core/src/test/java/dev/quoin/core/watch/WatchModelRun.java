@@ -189,7 +189,7 @@ final class WatchModelRun {
 
     private void create() {
         Client client = client();
-        long id = 1 + random.nextInt(30);
+        long id = 1L + random.nextInt(30);
         if (client.watches.containsKey(id) || client.slow) {
             return;
         }

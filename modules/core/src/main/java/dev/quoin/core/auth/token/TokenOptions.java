@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record TokenOptions(
         @Nullable Duration simpleTtl, @Nullable JwtOptions jwt) {
     /** The default TTL of a simple token. */
-    public static final Duration DEFAULT_TTL = Duration.ofSeconds(300);
+    public static final Duration DEFAULT_TTL = Duration.ofMinutes(5);
     /** Simple tokens with the default TTL. */
     public static final TokenOptions SIMPLE = new TokenOptions(DEFAULT_TTL, null);
 

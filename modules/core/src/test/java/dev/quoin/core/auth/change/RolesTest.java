@@ -8,7 +8,6 @@ import dev.quoin.core.auth.rules.Access;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.protocol.auth.Permission;
-import dev.quoin.protocol.auth.Permission.Type;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.rpc.AuthDisableRequest;
@@ -29,27 +28,27 @@ class RolesTest {
     @Test
     void replacesPermissionOnSameRangeAndSortsByKey() {
         auth.addRole("r");
-        assertThat(auth.grant("r", Type.READ, "b", "")).isNull();
-        assertThat(auth.grant("r", Type.WRITE, "a", "b")).isNull();
-        assertThat(auth.grant("r", Type.READWRITE, "b", "")).isNull();
+        assertThat(auth.grant("r", Permission.Type.READ, "b", "")).isNull();
+        assertThat(auth.grant("r", Permission.Type.WRITE, "a", "b")).isNull();
+        assertThat(auth.grant("r", Permission.Type.READWRITE, "b", "")).isNull();
         assertThat(permissions("r"))
                 .containsExactly(
-                        AuthFixture.permission(Type.WRITE, "a", "b"), AuthFixture.permission(Type.READWRITE, "b", ""));
+                        AuthFixture.permission(Permission.Type.WRITE, "a", "b"), AuthFixture.permission(Permission.Type.READWRITE, "b", ""));
     }
 
     @Test
     void onlyTheFirstPermissionOfAKeyIsReplaced() {
         auth.addRole("r");
-        auth.grant("r", Type.READ, "a", "b");
-        auth.grant("r", Type.READ, "a", "c");
-        auth.grant("r", Type.WRITE, "a", "c");
+        auth.grant("r", Permission.Type.READ, "a", "b");
+        auth.grant("r", Permission.Type.READ, "a", "c");
+        auth.grant("r", Permission.Type.WRITE, "a", "c");
         assertThat(permissions("r"))
                 .containsExactly(
-                        AuthFixture.permission(Type.READ, "a", "b"),
-                        AuthFixture.permission(Type.READ, "a", "c"),
-                        AuthFixture.permission(Type.WRITE, "a", "c"));
+                        AuthFixture.permission(Permission.Type.READ, "a", "b"),
+                        AuthFixture.permission(Permission.Type.READ, "a", "c"),
+                        AuthFixture.permission(Permission.Type.WRITE, "a", "c"));
         assertThat(revoke("r", "a", "c")).isNull();
-        assertThat(permissions("r")).containsExactly(AuthFixture.permission(Type.READ, "a", "b"));
+        assertThat(permissions("r")).containsExactly(AuthFixture.permission(Permission.Type.READ, "a", "b"));
         assertThat(revoke("r", "a", "c")).isEqualTo(EtcdError.PERMISSION_NOT_GRANTED);
         assertThat(revoke("q", "a", "c")).isEqualTo(EtcdError.ROLE_NOT_FOUND);
     }
@@ -57,13 +56,13 @@ class RolesTest {
     @Test
     void rejectsInvalidRange() {
         auth.addRole("r");
-        assertThat(auth.grant("r", Type.READ, "", "")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
-        assertThat(auth.grant("r", Type.READ, "", "\0")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
-        assertThat(auth.grant("r", Type.READ, "b", "a")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
-        assertThat(auth.grant("r", Type.READ, "b", "b")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
-        assertThat(auth.grant("r", Type.READ, "b", "\0")).isNull();
-        assertThat(auth.grant("q", Type.READ, "b", "\0")).isEqualTo(EtcdError.ROLE_NOT_FOUND);
-        assertThat(auth.grant("q", Type.READ, "b", "a")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
+        assertThat(auth.grant("r", Permission.Type.READ, "", "")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
+        assertThat(auth.grant("r", Permission.Type.READ, "", "\0")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
+        assertThat(auth.grant("r", Permission.Type.READ, "b", "a")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
+        assertThat(auth.grant("r", Permission.Type.READ, "b", "b")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
+        assertThat(auth.grant("r", Permission.Type.READ, "b", "\0")).isNull();
+        assertThat(auth.grant("q", Permission.Type.READ, "b", "\0")).isEqualTo(EtcdError.ROLE_NOT_FOUND);
+        assertThat(auth.grant("q", Permission.Type.READ, "b", "a")).isEqualTo(EtcdError.INVALID_AUTH_MGMT);
         assertThat(auth.apply(
                         InternalRaftRequest.AUTH_ROLE_GRANT_PERMISSION_FIELD_NUMBER,
                         AuthRoleGrantPermissionRequest.newBuilder().setName("q").build()))
@@ -96,18 +95,18 @@ class RolesTest {
         assertThat(get("r", Caller.ANONYMOUS)).isEqualTo(EtcdError.USER_EMPTY);
         assertThat(get("root", auth.caller("root"))).isNull();
         assertThat(auth.response(AuthRoleGetResponse.parser()).getPermList())
-                .containsExactly(AuthFixture.permission(Type.READWRITE, "", "\0"));
+                .containsExactly(AuthFixture.permission(Permission.Type.READWRITE, "", "\0"));
     }
 
     @Test
     void rulesFollowEveryChange() {
         auth.on();
         auth.addRole("r");
-        auth.grant("r", Type.READ, "a", "b");
+        auth.grant("r", Permission.Type.READ, "a", "b");
         auth.addUser("u");
         auth.grantRole("u", "r");
         assertThat(mayRead("u", "a", "b")).isTrue();
-        auth.grant("r", Type.READ, "b", "c");
+        auth.grant("r", Permission.Type.READ, "b", "c");
         assertThat(mayRead("u", "a", "c")).isTrue();
         revoke("r", "a", "b");
         assertThat(mayRead("u", "a", "c")).isFalse();

@@ -56,7 +56,7 @@ class SimpleTokensTest {
 
     @Test
     void parsesFlagAsEtcdDoes() {
-        assertThat(TokenOptions.parse("simple", Duration.ZERO).simpleTtl()).isEqualTo(Duration.ofSeconds(300));
+        assertThat(TokenOptions.parse("simple", Duration.ZERO).simpleTtl()).isEqualTo(Duration.ofMinutes(5));
         assertThat(TokenOptions.parse("", Duration.ZERO)
                         .open(host, host.random("x"), true)
                         .recognise("x.1", 1))
