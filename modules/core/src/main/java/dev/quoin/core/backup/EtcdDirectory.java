@@ -77,7 +77,8 @@ public final class EtcdDirectory implements Closeable {
         if (!Files.isRegularFile(received)) {
             throw new BboltException(
                     db,
-                    "has applied entries up to " + applied + ", expected " + snapshot.getIndex() + " according to the WAL");
+                    "has applied entries up to " + applied + ", expected " + snapshot.getIndex()
+                            + " according to the WAL");
         }
         return EtcdFile.open(received, 0);
     }

@@ -68,7 +68,8 @@ public final class ReflectionService {
                         null,
                         "extension of " + request.getFileContainingExtension().getContainingType());
             case ALL_EXTENSION_NUMBERS_OF_TYPE -> extensions(answer, request.getAllExtensionNumbersOfType());
-            case MESSAGEREQUEST_NOT_SET -> error(answer, StatusCode.INVALID_ARGUMENT, "the reflection request is empty");
+            case MESSAGEREQUEST_NOT_SET ->
+                error(answer, StatusCode.INVALID_ARGUMENT, "the reflection request is empty");
         };
     }
 

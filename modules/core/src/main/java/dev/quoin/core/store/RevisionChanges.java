@@ -134,7 +134,8 @@ public final class RevisionChanges implements AutoCloseable {
                 : cursor.seek(LogRow.key(revision, returned == 0 ? run.firstKey : Keys.after(lastKey)));
         LogRow row = on ? LogRow.read(cursor.key(), cursor.value()) : null;
         if (row == null || row.revision() != revision) {
-            throw new StorageException(StorageException.Kind.CORRUPT, "a log table row is missing at revision " + revision);
+            throw new StorageException(
+                    StorageException.Kind.CORRUPT, "a log table row is missing at revision " + revision);
         }
         isPositioned = true;
         return row;

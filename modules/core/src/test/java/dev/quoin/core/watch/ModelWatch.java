@@ -75,7 +75,9 @@ final class ModelWatch {
         ended = true;
         if (response.getCompactRevision() != 0) {
             assertThat(response.getCompactRevision()).isLessThanOrEqualTo(compacted);
-            assertThat(next).as("next revision of a watch canceled as compacted").isLessThan(response.getCompactRevision());
+            assertThat(next)
+                    .as("next revision of a watch canceled as compacted")
+                    .isLessThan(response.getCompactRevision());
         } else {
             assertThat(cancelAsked).isTrue();
             assertThat(response.getCancelReason()).isEmpty();

@@ -19,7 +19,8 @@ public record PasswordOptions(int cost, int threads) {
     /** Validates the options. */
     public PasswordOptions {
         if (cost < MIN_COST || cost > MAX_COST || threads < 1) {
-            throw new IllegalArgumentException("invalid options: bcrypt cost " + cost + " with " + threads + " threads");
+            throw new IllegalArgumentException(
+                    "invalid options: bcrypt cost " + cost + " with " + threads + " threads");
         }
     }
 }

@@ -33,7 +33,8 @@ class RolesTest {
         assertThat(auth.grant("r", Permission.Type.READWRITE, "b", "")).isNull();
         assertThat(permissions("r"))
                 .containsExactly(
-                        AuthFixture.permission(Permission.Type.WRITE, "a", "b"), AuthFixture.permission(Permission.Type.READWRITE, "b", ""));
+                        AuthFixture.permission(Permission.Type.WRITE, "a", "b"),
+                        AuthFixture.permission(Permission.Type.READWRITE, "b", ""));
     }
 
     @Test

@@ -62,7 +62,8 @@ class SimpleTokensTest {
                         .recognise("x.1", 1))
                 .isNull();
         assertRefused(
-                "paper", "invalid value \"paper\" for --auth-token: not one of simple, jwt, or empty to disable tokens");
+                "paper",
+                "invalid value \"paper\" for --auth-token: not one of simple, jwt, or empty to disable tokens");
         assertRefused("jwt,ttl", "--auth-token: \"ttl\" is not of the form name=value");
         assertRefused("jwt,ttl=1s,ttl=2s", "--auth-token: ttl is given twice");
         assertRefused(
