@@ -103,7 +103,7 @@ final class AesGcm {
         try {
             return Cipher.getInstance(CIPHER);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no " + CIPHER, e);
+            throw new IllegalStateException("this Java runtime does not support " + CIPHER, e);
         }
     }
 }

@@ -39,7 +39,7 @@ public final class KeySealing implements Sealing {
     @Override
     public Seal create(String owner) {
         if (!on) {
-            throw new IllegalStateException("nothing has to be sealed");
+            throw new IllegalStateException("encryption is disabled");
         }
         byte[] key = AesGcm.random(KEY_BYTES);
         return new KeySeal(wrap(owner, key), true, key);
@@ -58,8 +58,8 @@ public final class KeySealing implements Sealing {
         }
         byte[] key = new AesGcm(master.key()).open(owner.getBytes(StandardCharsets.UTF_8), read.wrapped());
         if (key == null) {
-            throw new IOException(file + " is encrypted by another key than the " + read.keyId()
-                    + " that was given: give the one that it was written with");
+            throw new IOException(file + " is encrypted with a different key than the " + read.keyId()
+                    + " that was given: provide the key that it was written with");
         }
         boolean current = master == keys.current();
         return new KeySeal(current ? header : wrap(owner, key), current, key);

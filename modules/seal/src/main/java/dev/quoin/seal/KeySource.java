@@ -54,11 +54,11 @@ public final class KeySource {
             CompletableFuture<String> printed = read(process.getInputStream());
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new ConfigException(name + " did not end within " + PATIENCE_SECONDS + " seconds");
+                throw new ConfigException(name + " did not exit within " + PATIENCE_SECONDS + " seconds");
             }
             if (process.exitValue() != 0) {
-                String said = errors.join().lines().findFirst().orElse("it said nothing");
-                throw new ConfigException(name + " ended with code " + process.exitValue() + ": " + said);
+                String said = errors.join().lines().findFirst().orElse("no error output");
+                throw new ConfigException(name + " exited with code " + process.exitValue() + ": " + said);
             }
             return MasterKeys.parse("the output of " + name, printed.join());
         } catch (IOException e) {

@@ -56,7 +56,7 @@ public final class MasterKeys {
             throw new ConfigException(place + "expected an id and a key: ID BASE64");
         }
         if (before.stream().anyMatch(known -> known.id.equals(words[0]))) {
-            throw new ConfigException(place + "there is a key " + words[0] + " already");
+            throw new ConfigException(place + "key " + words[0] + " is listed twice");
         }
         byte[] bytes;
         try {

@@ -42,7 +42,7 @@ public final class SealedFile implements DiskFile {
         this.last = Math.max(0, sealed - 1) / SEALED_BYTES;
         this.lastBytes = (int) (sealed - last * SEALED_BYTES) - AesGcm.ADDED_BYTES;
         if (lastBytes < 0) {
-            throw new IOException(path + " ends within encrypted block " + last);
+            throw new IOException(path + " is truncated in encrypted block " + last);
         }
         java.util.Arrays.fill(cached, -1);
         block(last);
@@ -66,7 +66,7 @@ public final class SealedFile implements DiskFile {
         int version = head.getInt(Long.BYTES);
         int length = head.getInt(Long.BYTES + Integer.BYTES);
         if (version != VERSION) {
-            throw new IOException(path + " is encrypted in format " + version + ", this program knows " + VERSION);
+            throw new IOException(path + " is encrypted in format " + version + ", but this version supports format " + VERSION);
         }
         if (length < 0 || length > MAX_HEADER_BYTES) {
             throw new IOException(path + " is damaged: its header has " + length + " bytes");
@@ -78,7 +78,7 @@ public final class SealedFile implements DiskFile {
     private static ByteBuffer read(Path path, DiskFile file, long at, int length) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         if (file.read(bytes, at) < length) {
-            throw new IOException(path + " ends within its header");
+            throw new IOException(path + " is truncated in its header");
         }
         return bytes.flip();
     }
@@ -93,8 +93,8 @@ public final class SealedFile implements DiskFile {
             if (plain == null) {
                 throw new IOException(path
                         + (number == last && seal.open(number, sealed.array()) != null
-                                ? " is cut short: encrypted block " + (number + 1) + " is missing"
-                                : " is damaged: encrypted block " + number + " is not what was written"));
+                                ? " is truncated: encrypted block " + (number + 1) + " is missing"
+                                : " is damaged: encrypted block " + number + " failed authentication"));
             }
             cache[place] = plain;
             cached[place] = number;
@@ -124,17 +124,17 @@ public final class SealedFile implements DiskFile {
 
     @Override
     public void write(ByteBuffer source, long position) {
-        throw new UnsupportedOperationException("opened for reading");
+        throw new UnsupportedOperationException("the file is read-only");
     }
 
     @Override
     public void setSize(long size) {
-        throw new UnsupportedOperationException("opened for reading");
+        throw new UnsupportedOperationException("the file is read-only");
     }
 
     @Override
     public void sync() {
-        throw new UnsupportedOperationException("opened for reading");
+        throw new UnsupportedOperationException("the file is read-only");
     }
 
     @Override

@@ -66,7 +66,7 @@ class KeySealingTest {
                 .hasMessage("/data/file is encrypted by the key a, and only b was given:"
                         + " add a line with that key to the encryption keys");
         assertThatThrownBy(() -> keys("a " + "B".repeat(42) + "A=").open(FILE, seal.header(), "cluster 1 member 2"))
-                .hasMessageStartingWith("/data/file is encrypted by another key than the a that was given");
+                .hasMessageStartingWith("/data/file is encrypted with a different key than the a that was given");
         assertThatThrownBy(() -> keys(A).open(FILE, seal.header(), "cluster 1 member 3"))
                 .hasMessage("/data/file belongs to cluster 1 member 2, but this is cluster 1 member 3");
         for (int bit = 0; bit < seal.header().length * 8; bit++) {

@@ -31,7 +31,7 @@ class MasterKeysTest {
             a/b KEY          | line 2: expected an id and a key: ID BASE64
             a b!             | line 2: key a is not in base64
             a QUJD           | line 2: key a has 3 bytes, expected 32
-            first KEY        | line 2: there is a key first already
+            first KEY        | line 2: key first is listed twice
             """)
     void reportsInvalidLineWithoutRevealingKey(String line, String expected) {
         assertThatThrownBy(() -> MasterKeys.parse("F", "first " + KEY + "\n" + line.replace("KEY", KEY)))
@@ -53,6 +53,6 @@ class MasterKeysTest {
         assertThat(KeySource.command("echo k1 " + KEY).current().id()).isEqualTo("k1");
         assertThatThrownBy(() -> KeySource.command("echo sealed vault >&2; exit 7"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessage("--encryption-key-command ended with code 7: sealed vault");
+                .hasMessage("--encryption-key-command exited with code 7: sealed vault");
     }
 }

@@ -116,12 +116,12 @@ class SealedFileTest {
         byte[] flipped = sealed.clone();
         flipped[begin + 2 * BLOCK + 5] ^= 4;
         assertThatThrownBy(() -> readAll(open(flipped)))
-                .hasMessage("/backups/file is damaged: encrypted block 2 is not what was written");
+                .hasMessage("/backups/file is damaged: encrypted block 2 failed authentication");
         byte[] swapped = sealed.clone();
         System.arraycopy(sealed, begin + BLOCK, swapped, begin + 2 * BLOCK, BLOCK);
-        assertThatThrownBy(() -> readAll(open(swapped))).hasMessageContaining("encrypted block 2 is not");
+        assertThatThrownBy(() -> readAll(open(swapped))).hasMessageContaining("encrypted block 2 failed authentication");
         assertThatThrownBy(() -> open(Arrays.copyOf(sealed, begin + 3 * BLOCK)))
-                .hasMessage("/backups/file is cut short: encrypted block 3 is missing");
+                .hasMessage("/backups/file is truncated: encrypted block 3 is missing");
         assertThatThrownBy(() -> open(Arrays.copyOf(sealed, begin + 3 * BLOCK + 400)))
                 .hasMessageContaining("/backups/file is damaged: encrypted block 3");
         for (int size = 0; size < begin + AesGcm.ADDED_BYTES; size++) {

@@ -108,7 +108,7 @@ final class TlsConformanceTest extends AuthProviderConformance {
             Map<String, String> unusable = with(good, "cert-file", folder + "/" + kind + ".crt");
             mistakes.put(
                     with(unusable, "key-file", folder + "/" + kind + ".key"),
-                    kind + ".crt (--cert-file): tls: a key of this kind cannot serve: " + kind);
+                    kind + ".crt (--cert-file): tls: unsupported key type: " + kind);
         }
         mistakes.put(with(good, "peer-key-file", ""), "KeyFile and CertFile must both be present");
         mistakes.put(with(good, "peer-client-key-file", "x"), "must both be present or both absent");

@@ -28,27 +28,27 @@ record LmdbConfig(long maxSize, long memtableSize, int readers, Optional<String>
                     "max-size",
                     ConfigType.BYTES,
                     "64GiB",
-                    "Largest size of the data file. It reserves address space, and takes disk and memory"
+                    "Maximum size of the data file. It reserves address space, and uses disk and memory"
                             + " only as needed.",
                     ConfigRange.between("1MiB", "32TiB"))
             .size(
                     "memtable-size",
                     MemoryShare.atMostDefault(MemoryPart.HEAP, 4),
                     "64MiB",
-                    "Heap for commits that are not synced yet. A commit beyond it waits for a sync.",
+                    "Heap limit for unsynced commits. Above it, a commit waits for a sync.",
                     ConfigRange.between("64KiB", "16GiB"))
             .key(
                     "max-views",
                     ConfigType.INTEGER,
                     "16384",
-                    "Views that may be open at a time.",
+                    "Maximum number of open read views.",
                     ConfigRange.between("16", "1048576"))
             .key(
                     "native-library-dir",
                     ConfigType.TEXT,
                     null,
-                    "Folder with the extracted native library. Default: the library is extracted to the"
-                            + " temporary folder.")
+                    "Directory with the extracted native library. Default: the library is extracted to the"
+                            + " temporary directory.")
             .build();
 
     /**
@@ -77,7 +77,7 @@ record LmdbConfig(long maxSize, long memtableSize, int readers, Optional<String>
         long whole = size & -4096L;
         LOG.log(
                 Level.WARNING,
-                "this process has too few addresses for --lmdb-max-size={0}; the data file may grow to {1} bytes",
+                "not enough address space for --lmdb-max-size={0}; the data file may grow to {1} bytes",
                 Long.toString(maxSize),
                 Long.toString(whole));
         return new LmdbConfig(whole, memtableSize, readers, nativeLibraryDir);

@@ -141,7 +141,7 @@ final class LmdbCursor implements Cursor {
 
     private void check() {
         if (!standing) {
-            throw new IllegalStateException("the cursor stands on no record");
+            throw new IllegalStateException("cursor is not positioned");
         }
     }
 

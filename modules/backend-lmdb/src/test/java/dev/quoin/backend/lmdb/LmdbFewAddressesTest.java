@@ -41,7 +41,7 @@ class LmdbFewAddressesTest {
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
-        assertThat(output).contains("too few addresses for --lmdb-max-size=68719476736");
+        assertThat(output).contains("not enough address space for --lmdb-max-size=68719476736");
     }
 
     /** Opens a store with the default configuration and writes to it. */

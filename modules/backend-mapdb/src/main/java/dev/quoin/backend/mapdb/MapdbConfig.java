@@ -18,13 +18,13 @@ record MapdbConfig(long memtableSize, int dirtyPages, Tuning tuning) {
                     "memtable-size",
                     MemoryShare.atMostDefault(MemoryPart.HEAP, 8),
                     "32MiB",
-                    "Heap for commits that are not synced yet. A commit beyond it waits for a sync.",
+                    "Heap limit for unsynced commits. Above it, a commit waits for a sync.",
                     ConfigRange.between("64KiB", "16GiB"))
             .size(
                     "write-cache-size",
                     MemoryShare.atMostDefault(MemoryPart.HEAP, 16),
                     "4MiB",
-                    "Heap for the pages that a sync changes.",
+                    "Heap limit for dirty pages during a sync.",
                     ConfigRange.between("64KiB", "4GiB"))
             .build();
 

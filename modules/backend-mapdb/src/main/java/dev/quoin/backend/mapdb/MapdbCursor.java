@@ -85,7 +85,7 @@ final class MapdbCursor implements Cursor {
 
     private Map.Entry<byte[], byte[]> here() {
         if (at == null) {
-            throw new IllegalStateException("the cursor stands on no record");
+            throw new IllegalStateException("cursor is not positioned");
         }
         return at;
     }

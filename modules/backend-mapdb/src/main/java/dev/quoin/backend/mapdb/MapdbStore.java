@@ -52,7 +52,7 @@ final class MapdbStore implements BaseStore {
             Path file = directory.resolve(NAME);
             boolean known = Files.exists(directory.resolve(Marker.NAME));
             if (known && (!Files.exists(file) || Files.size(file) < PageSpace.LEAST_BYTES)) {
-                throw StorageErrors.corrupt(file, "missing or cut off");
+                throw StorageErrors.corrupt(file, "missing or truncated");
             }
             space = new PageSpace(new PageFile(file));
             if (!known) {

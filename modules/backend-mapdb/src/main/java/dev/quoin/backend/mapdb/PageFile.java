@@ -54,7 +54,7 @@ final class PageFile implements AutoCloseable {
     MemorySegment read(long page, int checksum) {
         MemorySegment now = map;
         if ((page + 1) * SIZE > now.byteSize()) {
-            throw StorageErrors.corrupt(file, "cut off before page " + page);
+            throw StorageErrors.corrupt(file, "truncated before page " + page);
         }
         MemorySegment content = now.asSlice(page * SIZE, SIZE);
         long[] words = checked;

@@ -83,7 +83,7 @@ final class PageSpace implements AutoCloseable {
             }
         }
         if (newest == null) {
-            throw StorageErrors.corrupt(file.file(), "no superblock is whole");
+            throw StorageErrors.corrupt(file.file(), "no valid superblock");
         }
         return newest;
     }

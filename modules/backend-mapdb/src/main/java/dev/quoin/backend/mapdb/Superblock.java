@@ -48,7 +48,7 @@ record Superblock(long sequence, long length, long appliedIndex, long copiedPage
         }
         if (page.getInt(8) != FORMAT) {
             throw StorageErrors.corrupt(
-                    file, "format " + page.getInt(8) + " is not known to this version, only " + FORMAT);
+                    file, "format " + page.getInt(8) + " is not supported; expected format " + FORMAT);
         }
         long[] directories = new long[page.getInt(12)];
         for (int i = 0; i < directories.length; i++) {

@@ -111,7 +111,7 @@ final class DirectScan {
         try {
             functions().setPerfLevel.invokeExact(COUNT_NOTHING);
         } catch (Throwable e) {
-            throw new AssertionError("the functions throw nothing themselves", e);
+            throw new AssertionError("unexpected exception from a native call", e);
         }
     }
 
@@ -125,7 +125,7 @@ final class DirectScan {
             functions().next.invokeExact(address);
             return (byte) functions().valid.invokeExact(address) != 0;
         } catch (Throwable e) {
-            throw new AssertionError("the functions throw nothing themselves", e);
+            throw new AssertionError("unexpected exception from a native call", e);
         }
     }
 
@@ -135,7 +135,7 @@ final class DirectScan {
             long from = (long) functions().value.invokeExact(address, address + LENGTH_AT);
             return window.at(from, Math.toIntExact(cell.get(JAVA_LONG, LENGTH_AT)));
         } catch (Throwable e) {
-            throw new AssertionError("the functions throw nothing themselves", e);
+            throw new AssertionError("unexpected exception from a native call", e);
         }
     }
 
@@ -147,7 +147,7 @@ final class DirectScan {
             MemorySegment.copy(MEMORY, JAVA_BYTE, from, target, 0, Math.min(length, target.length));
             return length;
         } catch (Throwable e) {
-            throw new AssertionError("the functions throw nothing themselves", e);
+            throw new AssertionError("unexpected exception from a native call", e);
         }
     }
 

@@ -68,7 +68,7 @@ final class DurableMark implements AutoCloseable {
         }
         if (!storePresent && found != null && found.value() > 0) {
             throw StorageErrors.corrupt(
-                    directory, "no file of the store is there, but index " + found.value() + " was synced");
+                    directory, "the store's files are missing, but index " + found.value() + " was synced");
         }
         if (storePresent && found != null) {
             last = found;

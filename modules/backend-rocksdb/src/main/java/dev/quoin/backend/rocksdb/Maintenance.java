@@ -115,7 +115,7 @@ final class Maintenance {
     void checkpoint(Path target, long durableIndex) {
         Path absolute = target.toAbsolutePath().normalize();
         if (Files.exists(absolute)) {
-            throw new StorageException(StorageException.Kind.IO, absolute + ": exists already");
+            throw new StorageException(StorageException.Kind.IO, absolute + ": already exists");
         }
         try (Checkpoint checkpoint = Checkpoint.create(store.db())) {
             checkpoint.createCheckpoint(absolute.toString());

@@ -35,11 +35,11 @@ final class NativeLibrary {
             return version.getMajor() + "." + version.getMinor() + "." + version.getPatch();
         } catch (UnsatisfiedLinkError | RuntimeException e) {
             String where =
-                    directory == null ? "the temporary folder " + System.getProperty("java.io.tmpdir") : directory;
+                    directory == null ? "the temporary directory " + System.getProperty("java.io.tmpdir") : directory;
             throw new StorageException(
                     StorageException.Kind.IO,
-                    where + ": the native library of RocksDB cannot be loaded: " + why(e)
-                            + ": it needs glibc on Linux; elsewhere take --backend=lmdb or --backend=mapdb",
+                    where + ": cannot load the RocksDB native library: " + why(e)
+                            + ": it needs glibc on Linux; on other systems use --backend=lmdb or --backend=mapdb",
                     e);
         }
     }

@@ -42,7 +42,7 @@ record RocksdbConfig(
                     "block-cache-size",
                     MemoryShare.of(MemoryPart.STORE, 1),
                     "128MiB",
-                    "Memory outside the heap: cached blocks, indexes and filters, and the memtables, which are charged to it.",
+                    "Off-heap memory limit for cached blocks, indexes, filters and memtables.",
                     ConfigRange.between("8MiB", "4TiB"))
             .size(
                     "memtable-size",
@@ -54,7 +54,7 @@ record RocksdbConfig(
                     "memtable-total-size",
                     MemoryShare.atMostDefault(MemoryPart.STORE, 2),
                     "64MiB",
-                    "Size of all memtables together at which they are flushed; part of the block cache's size.",
+                    "Total memtable size that triggers a flush. Counts toward the block cache size.",
                     ConfigRange.between("1MiB", "1TiB"))
             .key(
                     "block-size",
@@ -66,7 +66,7 @@ record RocksdbConfig(
                     "file-size",
                     ConfigType.BYTES,
                     "64MiB",
-                    "Size that data files grow to.",
+                    "Target size of data files.",
                     ConfigRange.between("1MiB", "64GiB"))
             .key(
                     "blob-size",
@@ -75,7 +75,7 @@ record RocksdbConfig(
                     "Size from which superseded values go to separate files (blobs), which compaction does"
                             + " not copy.",
                     ConfigRange.between("1B", "1GiB"))
-            .choice("compression", "lz4", List.of("none", "lz4", "zstd", "snappy"), "How data blocks are compressed.")
+            .choice("compression", "lz4", List.of("none", "lz4", "zstd", "snappy"), "Compression algorithm for data blocks.")
             .key(
                     "bloom-bits",
                     ConfigType.DECIMAL,
@@ -86,20 +86,20 @@ record RocksdbConfig(
                     "background-jobs",
                     ConfigType.INTEGER,
                     "2",
-                    "Threads that flush and compact.",
+                    "Number of flush and compaction threads.",
                     ConfigRange.between("1", "64"))
             .key(
                     "open-files",
                     ConfigType.INTEGER,
                     "512",
-                    "Data files that stay open.",
+                    "Maximum number of open data files.",
                     ConfigRange.between("16", "1000000"))
             .key(
                     "native-library-dir",
                     ConfigType.TEXT,
                     null,
-                    "Folder with the extracted native library. Default: the library is extracted to the"
-                            + " temporary folder.")
+                    "Directory with the extracted native library. Default: the library is extracted to the"
+                            + " temporary directory.")
             .build();
 
     /** Returns a copy with smaller files if the disk is small, so that compactions can proceed in steps that fit. */
@@ -138,7 +138,7 @@ record RocksdbConfig(
                 values.optionalText("native-library-dir"));
         if (config.memtableTotalSize > config.blockCacheSize) {
             throw new ConfigException("--rocksdb-memtable-total-size " + config.memtableTotalSize
-                    + " is larger than --rocksdb-block-cache-size " + config.blockCacheSize + ", which it is part of");
+                    + " is larger than --rocksdb-block-cache-size " + config.blockCacheSize + ", which must include it");
         }
         return config;
     }

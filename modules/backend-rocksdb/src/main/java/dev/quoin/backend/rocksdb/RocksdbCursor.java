@@ -267,7 +267,7 @@ final class RocksdbCursor implements Cursor {
         enter();
         if (!standing) {
             view.done();
-            throw new IllegalStateException("the cursor stands on no record");
+            throw new IllegalStateException("cursor is not positioned");
         }
     }
 

@@ -110,7 +110,7 @@ final class Room {
             throw new StorageException(
                     Kind.FULL,
                     directory + ": No space left on device: " + usable() + " bytes are free, and " + flushed
-                            + " wait to be written");
+                            + " are waiting to be written");
         }
     }
 

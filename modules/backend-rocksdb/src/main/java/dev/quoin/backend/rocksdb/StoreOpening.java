@@ -128,7 +128,7 @@ final class StoreOpening {
             for (Path file : files) {
                 throw new StorageException(
                         Kind.CORRUPT,
-                        directory.resolve("CURRENT") + ": missing, but " + file.getFileName() + " is there");
+                        directory.resolve("CURRENT") + ": missing, but " + file.getFileName() + " exists");
             }
         } catch (IOException e) {
             throw new StorageException(Kind.IO, directory + ": " + e.getMessage(), e);

@@ -73,7 +73,7 @@ public final class AlternatingMark {
         }
         if (buffer.getInt(8) != format) {
             throw StorageErrors.corrupt(
-                    file, "format " + buffer.getInt(8) + " is not known to this version, only " + format);
+                    file, "format " + buffer.getInt(8) + " is not supported; expected format " + format);
         }
         return new Mark(buffer.getLong(12), buffer.getLong(20));
     }

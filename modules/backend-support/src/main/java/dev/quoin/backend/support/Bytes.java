@@ -33,7 +33,7 @@ public final class Bytes {
     /** Throws {@link IllegalArgumentException} if the key is empty or too long. */
     public static void checkKey(byte[] key) {
         if (key.length == 0 || key.length > MAX_KEY) {
-            throw new IllegalArgumentException("a key has 1 to 65535 bytes, not " + key.length);
+            throw new IllegalArgumentException("key length must be 1 to 65535 bytes, but is " + key.length);
         }
     }
 

@@ -145,7 +145,7 @@ public final class OverlayCursor implements Cursor {
     private byte[] here() {
         checkOpen();
         if (key == null) {
-            throw new IllegalStateException("the cursor stands on no record");
+            throw new IllegalStateException("cursor is not positioned");
         }
         return key;
     }

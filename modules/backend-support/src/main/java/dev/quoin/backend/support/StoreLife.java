@@ -61,7 +61,7 @@ public final class StoreLife {
         synchronized (gate) {
             gate.check();
             if (writer != null) {
-                throw new IllegalStateException("a write transaction is open already");
+                throw new IllegalStateException("a write transaction is already open");
             }
             WriteTxn opened = opener.get();
             writer = opened;
@@ -82,7 +82,7 @@ public final class StoreLife {
     public void checkIndex(long index) {
         if (index < appliedIndex) {
             throw new IllegalArgumentException(
-                    "applied index " + index + " is smaller than the one before, " + appliedIndex);
+                    "applied index " + index + " is less than the previous applied index " + appliedIndex);
         }
     }
 

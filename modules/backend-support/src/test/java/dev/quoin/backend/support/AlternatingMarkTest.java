@@ -69,7 +69,7 @@ class AlternatingMarkTest {
         try (FileChannel channel = open()) {
             assertThatThrownBy(() -> new AlternatingMark(file, channel, MAGIC, 2).read())
                     .isInstanceOf(StorageException.class)
-                    .hasMessage(file + ": format 1 is not known to this version, only 2");
+                    .hasMessage(file + ": format 1 is not supported; expected format 2");
         }
     }
 

@@ -77,13 +77,13 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
                         EVENT_LOOPS,
                         ConfigType.INTEGER,
                         "0",
-                        "Threads that serve clients; 0 for one per processor.",
+                        "Number of client I/O threads; 0 for one per processor.",
                         ConfigRange.between("0", "1024"))
                 .key(
                         NATIVE_IO,
                         ConfigType.FLAG,
                         "true",
-                        "Use epoll instead of Java's selectors where the system has it.")
+                        "Use epoll instead of Java's selectors if it is available.")
                 .key(
                         NATIVE_TLS,
                         ConfigType.FLAG,
@@ -94,13 +94,13 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
                         BACKLOG,
                         ConfigType.INTEGER,
                         "4096",
-                        "Length of the system's queue of connections to accept.",
+                        "Length of the kernel's accept queue (listen backlog).",
                         ConfigRange.between("1", MOST))
                 .key(
                         MAX_CONNECTIONS,
                         ConfigType.INTEGER,
                         "20000",
-                        "Open client connections of a port; further ones are closed.",
+                        "Maximum client connections per port. Further ones are closed.",
                         ConfigRange.between("1", MOST))
                 .key(
                         MAX_PENDING,

@@ -64,7 +64,7 @@ final class Connections {
         }
         if (full.compareAndSet(false, true)) {
             LOG.warn(
-                    "too many connections: {} open (at most {}), of them in handshake at most {}",
+                    "too many connections: {} open (limit {}, limit on pending handshakes {})",
                     openCount,
                     maxOpen,
                     maxPending);

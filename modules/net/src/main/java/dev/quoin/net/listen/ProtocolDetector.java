@@ -51,7 +51,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     }
 
     private void giveUp(ChannelHandlerContext ctx) {
-        LOG.debug("no handshake from {} in time", ctx.channel().remoteAddress());
+        LOG.debug("handshake with {} timed out", ctx.channel().remoteAddress());
         ctx.channel().close();
     }
 
@@ -105,7 +105,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     }
 
     private void refuse(ChannelHandlerContext ctx) {
-        settings.refusals().refused(ctx.channel(), "not a connection of a protocol that is spoken here");
+        settings.refusals().refused(ctx.channel(), "connection uses an unsupported protocol");
         String text = "this port speaks "
                 + settings.protocols().stream().map(ConnectionProtocol::title).collect(Collectors.joining(", ")) + "\n";
         String answer = "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\n"

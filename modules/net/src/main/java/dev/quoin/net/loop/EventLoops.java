@@ -88,7 +88,7 @@ public final class EventLoops implements AutoCloseable {
     public LoopQueue queue(EventLoop loop) {
         LoopQueue queue = queues.get(loop);
         if (queue == null) {
-            throw new IllegalArgumentException("not one of these loops: " + loop);
+            throw new IllegalArgumentException("event loop is not in this group: " + loop);
         }
         return queue;
     }

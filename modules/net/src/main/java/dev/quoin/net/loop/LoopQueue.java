@@ -112,7 +112,7 @@ public final class LoopQueue implements Executor {
             } catch (RejectedExecutionException e) {
                 // The loop has stopped and its connections are closed, so the task can be dropped. It is not woken
                 // again.
-                LOG.debug("a task came after the end of its event loop");
+                LOG.debug("a task was submitted after its event loop stopped");
             }
         }
     }

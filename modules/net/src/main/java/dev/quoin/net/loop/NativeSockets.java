@@ -19,7 +19,7 @@ final class NativeSockets {
         Throwable cause = Epoll.unavailabilityCause();
         if (cause != null) {
             LOG.info(
-                    "Java's own sockets serve, which take more processor time: Netty's library cannot be used here: {}",
+                    "falling back to Java's sockets, which use more CPU; Netty's native library is unavailable: {}",
                     String.valueOf(cause.getMessage()).lines().findFirst().orElse(""));
         }
         return cause == null;

@@ -39,7 +39,7 @@ public final class BoundSocket implements AutoCloseable {
         ListenAddress address = ListenAddress.of(url);
         ListenUrl listen = address.listen();
         if (listen.tls() && !tlsConfigured) {
-            throw address.failure("TLS is asked for but no certificate is configured", null);
+            throw address.failure("the URL requires TLS but no certificate is configured", null);
         }
         SocketAddress target = address.resolve(loops.isEpoll());
         if (listen.unix()) {

@@ -21,7 +21,7 @@ record ListenAddress(ListenUrl listen) {
     static ListenAddress of(URI url) {
         if (!ListenUrl.isOne(url)) {
             throw new TransportException(
-                    "cannot listen on " + url + ": the scheme is none of http, https, unix, unixs");
+                    "cannot listen on " + url + ": the scheme must be http, https, unix or unixs");
         }
         return new ListenAddress(ListenUrl.of(url));
     }

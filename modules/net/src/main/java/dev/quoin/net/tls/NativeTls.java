@@ -19,7 +19,7 @@ final class NativeTls {
         Throwable cause = OpenSsl.unavailabilityCause();
         if (cause != null) {
             LOG.info(
-                    "Java's own TLS serves, which takes more processor time: BoringSSL cannot be used here: {}",
+                    "falling back to Java's TLS, which uses more CPU; BoringSSL is unavailable: {}",
                     String.valueOf(cause.getMessage()).lines().findFirst().orElse(""));
         }
         return cause == null;

@@ -119,7 +119,7 @@ public final class TlsContexts {
     private static SslContext usable(TlsMaterial material, List<String> protocols, boolean java) throws SSLException {
         SslContext context = ContextMaker.server(material, protocols, java);
         if (!CipherSuites.isAnyLeft(material.rules(), context.cipherSuites())) {
-            throw new SSLException("none of the cipher suites is there: "
+            throw new SSLException("none of the cipher suites is supported: "
                     + String.join(", ", material.rules().cipherSuites()));
         }
         return context;

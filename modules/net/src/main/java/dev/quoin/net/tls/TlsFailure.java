@@ -66,8 +66,8 @@ public final class TlsFailure {
             return "tls: client didn't provide a certificate";
         }
         if (message.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
-            return "tls: client didn't provide a certificate, or one that only Java's TLS takes;"
-                    + " its next connection gets that";
+            return "tls: client didn't provide a certificate, or has one that only Java's TLS supports;"
+                    + " its next connection will use Java's TLS";
         }
         Matcher alert = ALERT.matcher(message);
         if (alert.find()) {

@@ -52,7 +52,7 @@ final class MemoryTest extends RawTest {
         harness().close();
         int mine = leakOne();
         awaitLeak();
-        assertThat(leaks).as("what was lost besides " + mine).hasSize(1);
+        assertThat(leaks).as("leaks other than " + mine).hasSize(1);
     }
 
     private static void answeredCalls(InetSocketAddress address) throws Exception {

@@ -42,7 +42,7 @@ final class PeerQuestionTest {
             Completion<byte[]> done = new Completion<>() {
                 @Override
                 public void done(byte[] answer) {
-                    failure.completeExceptionally(new AssertionError("an answer"));
+                    failure.completeExceptionally(new AssertionError("a response"));
                 }
 
                 @Override

@@ -18,7 +18,7 @@ public final class GrpcJavaTransportProvider implements ClientTransportProvider 
 
     @Override
     public String description() {
-        return "gRPC over HTTP/2 by the server of grpc-java, with or without TLS";
+        return "gRPC over HTTP/2 using the grpc-java server, with or without TLS";
     }
 
     @Override

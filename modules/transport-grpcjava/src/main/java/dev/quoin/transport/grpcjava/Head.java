@@ -24,7 +24,7 @@ final class Head {
         this.headers = headers;
         ConnectedClient found = call.getAttributes().get(ConnectedClient.KEY);
         if (found == null) {
-            throw new IllegalStateException("a call came before its connection was ready");
+            throw new IllegalStateException("a call arrived before its connection was ready");
         }
         client = found;
         deadline = deadline(timeout);

@@ -20,10 +20,10 @@ record Settings(ConfigValues values) {
 
     static ConfigSpec spec() {
         return ConfigSpec.builder()
-                .key(LOOPS, ConfigType.INTEGER, "0", "Threads for connections; 0 for one per processor.", "0", "1024")
-                .key(WINDOW, ConfigType.BYTES, "1MiB", "HTTP/2 window of a call's requests.", "65535", MOST)
-                .key(MAX_HEADERS, ConfigType.BYTES, "256KiB", "Largest headers of a request.", "1024", MOST)
-                .key(HANDSHAKE, ConfigType.DURATION, "10s", "TLS and the beginning of HTTP/2 together.", "1ms", "1h")
+                .key(LOOPS, ConfigType.INTEGER, "0", "Number of I/O threads; 0 for one per processor.", "0", "1024")
+                .key(WINDOW, ConfigType.BYTES, "1MiB", "HTTP/2 receive window per stream.", "65535", MOST)
+                .key(MAX_HEADERS, ConfigType.BYTES, "256KiB", "Maximum size of the request headers.", "1024", MOST)
+                .key(HANDSHAKE, ConfigType.DURATION, "10s", "Timeout for the TLS and HTTP/2 handshakes together.", "1ms", "1h")
                 .build();
     }
 

@@ -41,7 +41,7 @@ final class Tls extends SslContext {
         this.authenticator = authenticator;
         TlsMaterial material = authenticator
                 .tls(Authenticator.Listener.CLIENT)
-                .orElseThrow(() -> new TransportException("TLS is asked for but no certificate is configured"));
+                .orElseThrow(() -> new TransportException("the URL requires TLS but no certificate is configured"));
         try {
             context = make(material);
         } catch (SSLException e) {
@@ -78,7 +78,7 @@ final class Tls extends SslContext {
                 .ciphers(suites(rules), SupportedCipherSuiteFilter.INSTANCE)
                 .build();
         if (!rules.cipherSuites().isEmpty() && rules.cipherSuites().stream().noneMatch(made.cipherSuites()::contains)) {
-            throw new SSLException("none of the cipher suites is there: " + String.join(", ", rules.cipherSuites()));
+            throw new SSLException("none of the cipher suites is supported: " + String.join(", ", rules.cipherSuites()));
         }
         return made;
     }

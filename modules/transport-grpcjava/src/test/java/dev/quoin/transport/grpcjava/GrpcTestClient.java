@@ -131,7 +131,7 @@ final class GrpcTestClient implements TransportClient {
             call.request(1);
             byte[] message = messages.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
             if (message == null) {
-                throw new AssertionError("neither a message nor an end came");
+                throw new AssertionError("received neither a message nor a final status");
             }
             if (message == END) {
                 messages.add(END);

@@ -71,7 +71,7 @@ final class ListeningTest {
         try (ClientTransport transport = open(url, Map.of())) {
             assertThatThrownBy(transport::start)
                     .isInstanceOf(TransportException.class)
-                    .hasMessage("cannot listen on " + url + ": tls is asked for but no certificate is configured");
+                    .hasMessage("cannot listen on " + url + ": the url requires tls but no certificate is configured");
         }
     }
 }

@@ -93,7 +93,7 @@ final class KeysPage implements V2Pages.Answering {
             return page(api, "get", false, () -> tree.get(api, wish.path(), wish.recursive(), form.flag("quorum")));
         }
         if (form.flag("stream")) {
-            throw V2Error.request(V2Error.INVALID_FIELD, "\"stream\" is not served: ask again with \"waitIndex\"");
+            throw V2Error.request(V2Error.INVALID_FIELD, "\"stream\" is not supported: repeat the request with \"waitIndex\"");
         }
         counts.watching(1);
         try {

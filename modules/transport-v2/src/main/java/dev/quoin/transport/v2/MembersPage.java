@@ -113,7 +113,7 @@ final class MembersPage implements V2Pages.Answering {
         }
         List<String> urls = peerUrls(request);
         if (urls == null) {
-            return Answers.refusal(400, "no JSON object with peerURLs");
+            return Answers.refusal(400, "expected a JSON object with peerURLs");
         }
         MemberAddRequest add =
                 MemberAddRequest.newBuilder().addAllPeerURLs(urls).build();
@@ -136,7 +136,7 @@ final class MembersPage implements V2Pages.Answering {
         } else {
             List<String> urls = peerUrls(request);
             if (urls == null) {
-                return Answers.refusal(400, "no JSON object with peerURLs");
+                return Answers.refusal(400, "expected a JSON object with peerURLs");
             }
             MemberUpdateRequest update = MemberUpdateRequest.newBuilder()
                     .setID(id)

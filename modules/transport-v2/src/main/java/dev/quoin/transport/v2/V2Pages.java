@@ -79,7 +79,7 @@ final class V2Pages implements Pages {
         @Override
         public void serve(PageRequest request, Consumer<Page> answer) {
             if (!slots.tryAcquire()) {
-                answer.accept(Answers.refusal(503, "too many requests of the v2 API are under way"));
+                answer.accept(Answers.refusal(503, "too many v2 API requests are in progress"));
                 return;
             }
             Thread.ofVirtual().name("v2").start(() -> {

@@ -19,13 +19,13 @@ public final class V2Provider implements PagesProvider {
 
     @Override
     public String description() {
-        return "the API of etcd 2 under /v2/, over the keys of the v3 API";
+        return "the etcd v2 API under /v2/, stored in v3 keys";
     }
 
     @Override
     public ConfigSpec configSpec() {
         return ConfigSpec.builder()
-                .key(PREFIX, ConfigType.TEXT, "/_v2/keys", "What the keys of the v2 API begin with in the store.")
+                .key(PREFIX, ConfigType.TEXT, "/_v2/keys", "Prefix of the v3 keys that store the v2 data.")
                 .build();
     }
 

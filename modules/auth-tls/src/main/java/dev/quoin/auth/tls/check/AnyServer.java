@@ -17,7 +17,7 @@ public final class AnyServer extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("no authority is trusted to vouch for clients");
+        throw new CertificateException("no CA is configured to verify client certificates");
     }
 
     @Override

@@ -52,7 +52,7 @@ public final class Authorities extends X509ExtendedTrustManager {
             factory.init(new CertPathTrustManagerParameters(parameters));
             return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java cannot judge certificates", e);
+            throw new IllegalStateException("this Java runtime cannot validate certificates", e);
         }
     }
 

@@ -35,7 +35,7 @@ public record CertificateRules(List<String> commonNames, List<String> hostNames,
         if (!hostNames.isEmpty()) {
             HostNames own = HostNames.of(chain[0]);
             if (hostNames.stream().noneMatch(own::cover)) {
-                throw refused("it is not for one of the allowed hosts " + hostNames);
+                throw refused("certificate is not valid for any of the allowed hosts " + hostNames);
             }
         }
         for (X509Certificate certificate : chain) {

@@ -24,7 +24,7 @@ public final class CommonName {
                 }
             }
         } catch (InvalidNameException e) {
-            LOG.atDebug().addKeyValue("subject", subject).log("subject of a certificate cannot be understood");
+            LOG.atDebug().addKeyValue("subject", subject).log("cannot parse the certificate subject");
         }
         return "";
     }

@@ -48,7 +48,7 @@ public final class Origins implements AutoCloseable {
         }
         CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
         if (!lookups.offer(() -> answer.complete(look(hosts.names(), remote)))) {
-            return refused("too many lookups of names wait");
+            return refused("too many pending DNS lookups");
         }
         return answer;
     }

@@ -68,7 +68,7 @@ public final class GoNames {
         if (suites.isEmpty() && !named.isEmpty()) {
             // Only TLS 1.3 suites are listed, so TLS 1.2 cannot be negotiated.
             if (to == TlsVersion.TLS_1_2) {
-                throw new ConfigException("none of the cipher suites in --cipher-suites is one of TLS1.2");
+                throw new ConfigException("--cipher-suites lists no TLS1.2 cipher suite");
             }
             return new TlsRules(TlsVersion.TLS_1_3, to, suites);
         }

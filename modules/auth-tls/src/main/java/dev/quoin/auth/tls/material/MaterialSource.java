@@ -51,15 +51,15 @@ public final class MaterialSource {
         Meters meters = host.meters();
         meters.gauge(
                 "quoin_tls_certificate_not_after_seconds",
-                "When the first of the certificates in use expires, in seconds since 1970.",
+                "Earliest expiry time of the certificates in use, in seconds since the Unix epoch.",
                 () -> current.notAfter().getEpochSecond(),
                 listener);
         meters.gauge(
                 "quoin_tls_files_faulty",
-                "Whether changed TLS files cannot be taken, so that older ones are in force: 1 or 0.",
+                "1 if changed TLS files failed to load and the previous ones are still in use, otherwise 0.",
                 () -> fault == null ? 0 : 1,
                 listener);
-        reloads = meters.counter("quoin_tls_reloads_total", "How often changed TLS files were taken.", listener);
+        reloads = meters.counter("quoin_tls_reloads_total", "The total number of successful TLS file reloads.", listener);
     }
 
     /** Returns the material that listeners currently use. */
@@ -118,7 +118,7 @@ public final class MaterialSource {
                 .addKeyValue("serial", own.getSerialNumber().toString(16))
                 .addKeyValue("not-after", own.getNotAfter().toInstant())
                 .addKeyValue("version", fresh.material().version())
-                .log("loaded new TLS certificates; open connections keep the former ones");
+                .log("loaded new TLS certificates; open connections keep the previous ones");
     }
 
     /** Logs an error, unless it is the same as the previous one. */
@@ -128,14 +128,14 @@ public final class MaterialSource {
             LOG.atError()
                     .addKeyValue("listener", name)
                     .addKeyValue("error", what)
-                    .log("cannot load changed TLS files; the former certificates stay in use");
+                    .log("cannot load changed TLS files; the previous certificates stay in use");
         }
     }
 
     private void settled() {
         if (fault != null) {
             fault = null;
-            LOG.atInfo().addKeyValue("listener", name).log("TLS files are the former ones again");
+            LOG.atInfo().addKeyValue("listener", name).log("TLS files match the certificates in use again");
         }
     }
 

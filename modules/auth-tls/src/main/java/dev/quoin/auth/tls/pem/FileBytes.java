@@ -25,7 +25,7 @@ public final class FileBytes {
         try (InputStream in = Files.newInputStream(Path.of(file.path()))) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new BadFileException(file, "larger than 16 MiB, which no such file is");
+                throw new BadFileException(file, "larger than the limit of 16 MiB");
             }
             return bytes;
         } catch (NoSuchFileException e) {

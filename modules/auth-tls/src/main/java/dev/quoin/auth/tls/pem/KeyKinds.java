@@ -29,8 +29,8 @@ public final class KeyKinds {
         if (!isServable(key)) {
             throw new BadFileException(
                     file,
-                    "tls: a key of this kind cannot serve: " + describe(key)
-                            + "; take RSA with 1024 bits or more, ECDSA on P-256, P-384 or P-521, or Ed25519");
+                    "tls: unsupported key type: " + describe(key)
+                            + "; use RSA with 1024 bits or more, ECDSA on P-256, P-384 or P-521, or Ed25519");
         }
     }
 

@@ -57,7 +57,7 @@ final class CertificateMaker {
             certificate = pem(builder(pair, urls, now)
                     .build(new JcaContentSignerBuilder("SHA256withECDSA").build(pair.getPrivate())));
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
-            throw new IllegalStateException("this Java cannot make certificates", e);
+            throw new IllegalStateException("this Java runtime cannot generate certificates", e);
         }
     }
 

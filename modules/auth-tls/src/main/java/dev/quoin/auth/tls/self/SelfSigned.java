@@ -66,7 +66,7 @@ public final class SelfSigned {
         LOG.atWarn()
                 .addKeyValue("cert-file", certificate.path())
                 .addKeyValue("not-after", end)
-                .log("self-signed certificate has expired; a new one takes its place");
+                .log("self-signed certificate has expired; generating a new one");
         return false;
     }
 

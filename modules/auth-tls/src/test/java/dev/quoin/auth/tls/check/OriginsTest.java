@@ -86,6 +86,6 @@ final class OriginsTest {
             last = origins.check(certificate, InetAddress.ofLiteral("127.0.0.1"))
                     .toCompletableFuture();
         }
-        assertThat(last.getNow(Optional.empty())).contains("too many lookups of names wait");
+        assertThat(last.getNow(Optional.empty())).contains("too many pending DNS lookups");
     }
 }

@@ -99,7 +99,7 @@ final class MaterialSourceTest {
         assertThat(shown()).isEqualTo(first);
         assertThat(lines.list)
                 .extracting(ILoggingEvent::getMessage)
-                .containsExactly("cannot load changed TLS files; the former certificates stay in use");
+                .containsExactly("cannot load changed TLS files; the previous certificates stay in use");
         write(folder, first, authority.pem());
         host.simulation().runFor(Duration.ofMinutes(10));
         assertThat(lines.list).hasSize(2);

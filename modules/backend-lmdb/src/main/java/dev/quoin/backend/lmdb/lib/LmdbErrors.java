@@ -34,7 +34,7 @@ final class LmdbErrors {
     }
 
     static StorageException tooManyViews(Path file) {
-        return new StorageException(Kind.BUSY, file + ": too many reads at a time (raise --lmdb-max-views)");
+        return new StorageException(Kind.BUSY, file + ": too many concurrent reads (raise --lmdb-max-views)");
     }
 
     /** Classifies EIO. LMDB also reports a short write as EIO, and a full disk causes short writes. */

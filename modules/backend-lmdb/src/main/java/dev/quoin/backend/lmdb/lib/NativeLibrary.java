@@ -25,7 +25,7 @@ public final class NativeLibrary {
      */
     static final String DIRECTORY_PROPERTY = "quoin.lmdb.native-library-dir";
 
-    private static final String CURE = ": take --backend=mapdb, which needs none";
+    private static final String CURE = ": use --backend=mapdb, which needs no native library";
 
     private static @Nullable Lmdb loaded;
 
@@ -54,7 +54,7 @@ public final class NativeLibrary {
             return new Lmdb(file);
         } catch (IllegalArgumentException | UnsatisfiedLinkError e) {
             throw new StorageException(
-                    Kind.IO, file + ": the native library of LMDB cannot be loaded: " + e.getMessage() + CURE, e);
+                    Kind.IO, file + ": cannot load the LMDB native library: " + e.getMessage() + CURE, e);
         }
     }
 
@@ -63,7 +63,7 @@ public final class NativeLibrary {
         try (InputStream library = NativeLibrary.class.getResourceAsStream(fileName())) {
             if (library == null) {
                 throw new StorageException(
-                        Kind.IO, fileName() + ": there is no native library of LMDB for this machine" + CURE);
+                        Kind.IO, fileName() + ": no LMDB native library is available for this platform" + CURE);
             }
             file = Files.createTempFile("quoin-lmdb-", ".so");
             Files.copy(library, file, StandardCopyOption.REPLACE_EXISTING);

@@ -69,7 +69,7 @@ public record DataFile(Meta newest, @Nullable Meta before) {
      */
     private static DataFile choose(Path file, Sums sums, Meta newest, Meta older) {
         if (newest.pageSize() != Pages.SIZE) {
-            throw StorageErrors.corrupt(file, "pages of " + newest.pageSize() + " bytes, not of " + Pages.SIZE);
+            throw StorageErrors.corrupt(file, "page size is " + newest.pageSize() + " bytes, expected " + Pages.SIZE);
         }
         if (newest.txnId() == sums.txnId() && newest.crc() == sums.metaCrc()) {
             return new DataFile(newest, null);
@@ -86,7 +86,7 @@ public record DataFile(Meta newest, @Nullable Meta before) {
     private static void checkLength(Path file, long length, Meta meta) {
         if (length / Pages.SIZE <= meta.lastPage()) {
             throw StorageErrors.corrupt(
-                    file, "cut off: " + length + " bytes, but its last page is number " + meta.lastPage());
+                    file, "truncated: " + length + " bytes, but its last page is number " + meta.lastPage());
         }
     }
 }

@@ -44,7 +44,7 @@ public final class FileMap {
             unmap(address, bytes);
             return true;
         } catch (Throwable e) {
-            throw new AssertionError("mmap throws nothing itself", e);
+            throw new AssertionError("unexpected exception from mmap", e);
         }
     }
 
@@ -60,14 +60,14 @@ public final class FileMap {
         try {
             long address = (long) MMAP.invokeExact(0L, bytes, PROT_READ, MAP_SHARED, descriptor, 0L);
             if (address == MAP_FAILED) {
-                throw new NoAddressesException(file, "no address space for a map of " + bytes + " bytes");
+                throw new NoAddressesException(file, "not enough address space to map " + bytes + " bytes");
             }
             return MemorySegment.ofAddress(address)
                     .reinterpret(bytes, Arena.ofAuto(), map -> unmap(map.address(), bytes));
         } catch (NoAddressesException e) {
             throw e;
         } catch (Throwable e) {
-            throw new AssertionError("mmap throws nothing itself", e);
+            throw new AssertionError("unexpected exception from mmap", e);
         }
     }
 
@@ -75,7 +75,7 @@ public final class FileMap {
         try {
             int ignored = (int) MUNMAP.invokeExact(address, bytes);
         } catch (Throwable e) {
-            throw new AssertionError("munmap throws nothing itself", e);
+            throw new AssertionError("unexpected exception from munmap", e);
         }
     }
 }

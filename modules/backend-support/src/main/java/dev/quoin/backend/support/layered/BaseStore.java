@@ -49,7 +49,7 @@ public interface BaseStore extends AutoCloseable {
      * Returns space to the file system, if the backend declares that capability. It may run concurrently with an apply.
      */
     default void reclaim() {
-        throw new UnsupportedOperationException("this backend does not give space back while it is open");
+        throw new UnsupportedOperationException("this backend cannot reclaim space while it is open");
     }
 
     /** Closes the engine. All views are already closed. */

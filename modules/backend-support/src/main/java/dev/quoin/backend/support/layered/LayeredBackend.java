@@ -155,7 +155,7 @@ public final class LayeredBackend implements StorageBackend {
     private void checkSound() {
         StorageException before = failure;
         if (before != null) {
-            throw new StorageException(before.kind(), "after an error before: " + before.getMessage(), before);
+            throw new StorageException(before.kind(), "failed after an earlier error: " + before.getMessage(), before);
         }
     }
 

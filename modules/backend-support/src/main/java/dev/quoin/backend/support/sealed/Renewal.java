@@ -35,7 +35,7 @@ final class Renewal {
     }
 
     private void run() {
-        LOG.log(Level.INFO, "writing {0} again under a new encryption key", store);
+        LOG.log(Level.INFO, "re-encrypting {0} with a new encryption key", store);
         try {
             for (int table = 0; table < store.present().roots().size(); table++) {
                 byte[] next = new byte[0];
@@ -47,12 +47,12 @@ final class Renewal {
             }
             if (!closed) {
                 store.forgetOldKeys();
-                LOG.log(Level.INFO, "{0} is under its new encryption key", store);
+                LOG.log(Level.INFO, "finished re-encrypting {0} with the new encryption key", store);
             }
         } catch (StorageException e) {
             LOG.log(
                     Level.ERROR,
-                    "cannot write " + store + " again under a new encryption key; the next start goes on",
+                    "cannot re-encrypt " + store + " with a new encryption key; will resume at the next start",
                     e);
         }
     }

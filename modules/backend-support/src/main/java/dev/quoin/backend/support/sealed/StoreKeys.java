@@ -71,7 +71,7 @@ record StoreKeys(List<Era> eras) {
             int format = bytes.getInt();
             if (format != FORMAT) {
                 throw StorageErrors.corrupt(
-                        directory, "encrypted in format " + format + ", this program knows " + FORMAT);
+                        directory, "encrypted in format " + format + ", but this version supports format " + FORMAT);
             }
             List<Era> eras = new ArrayList<>();
             for (int left = bytes.getInt(); left > 0; left--) {

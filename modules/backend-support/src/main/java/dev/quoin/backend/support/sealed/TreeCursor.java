@@ -139,7 +139,7 @@ final class TreeCursor implements Cursor {
 
     private void require() {
         if (!on) {
-            throw new IllegalStateException("the cursor stands on no record");
+            throw new IllegalStateException("cursor is not positioned");
         }
     }
 

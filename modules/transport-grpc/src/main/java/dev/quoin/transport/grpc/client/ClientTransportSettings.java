@@ -37,19 +37,19 @@ public final class ClientTransportSettings {
                         STREAM_WINDOW,
                         ConfigType.BYTES,
                         "1MiB",
-                        "HTTP/2 window of a call's requests.",
+                        "HTTP/2 receive window per stream.",
                         ConfigRange.between("65535", MOST))
                 .key(
                         CONNECTION_WINDOW,
                         ConfigType.BYTES,
                         "4MiB",
-                        "HTTP/2 window of a connection's requests.",
+                        "HTTP/2 receive window per connection.",
                         ConfigRange.between("65535", MOST))
                 .key(
                         MAX_HEADER_LIST,
                         ConfigType.BYTES,
                         "256KiB",
-                        "Largest headers of a request.",
+                        "Maximum size of the request headers.",
                         ConfigRange.between("1024", MOST))
                 .size(
                         MAX_HELD,
@@ -74,8 +74,8 @@ public final class ClientTransportSettings {
                         MAX_ANSWERS,
                         MemoryShare.of(MemoryPart.ANSWERS, 1),
                         "256MiB",
-                        "Memory for large responses of all connections. From half of it on, responses are"
-                                + " streamed as clients read them. Beyond it, they are refused.",
+                        "Memory for large responses of all connections. Above 50% usage, responses are"
+                                + " streamed as clients read them. At the limit, they are refused.",
                         ConfigRange.atLeast("4MiB"))
                 .build();
     }

@@ -122,7 +122,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     @Override
     public synchronized void start(PeerHandler handler) {
         if (shared != null || closed) {
-            throw new IllegalStateException("started before, or closed");
+            throw new IllegalStateException("transport is already started or closed");
         }
         Reception opened = new Reception(
                 handler, gate, this::onUnknownMember, settings, context.maxMessageBytes(), figures, intake);
@@ -172,7 +172,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     @Override
     public synchronized void share(ConnectionProtocol guest) {
         if (shared != null) {
-            throw new IllegalStateException("started before");
+            throw new IllegalStateException("transport is already started");
         }
         guests.add(guest);
     }
@@ -290,7 +290,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         try {
             snapshots.execute(sender);
         } catch (RejectedExecutionException e) {
-            SnapshotSender.refuse(source, done, Reason.OVERLOADED, "too many snapshots are under way");
+            SnapshotSender.refuse(source, done, Reason.OVERLOADED, "too many snapshots are in progress");
         }
     }
 
@@ -302,7 +302,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         if (language == PeerLanguage.OWN) {
             sendSnapshot(memberId, message, source, done);
         } else if (etcd == null || started == null || !etcd.isSpoken()) {
-            SnapshotSender.refuse(source, done, Reason.IO, Long.toHexString(memberId) + " is no etcd");
+            SnapshotSender.refuse(source, done, Reason.IO, Long.toHexString(memberId) + " does not run etcd");
         } else {
             execute(new EtcdSnapshotSender(started, etcd, bulk, message, source, done), source, done);
         }

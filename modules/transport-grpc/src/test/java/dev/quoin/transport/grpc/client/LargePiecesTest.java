@@ -41,7 +41,7 @@ final class LargePiecesTest {
     void trimFreesHalfOfUnusedChunks() {
         lendAndRelease(8);
         pieces.trim();
-        assertThat(pieces.kept()).as("a first look").isEqualTo(8);
+        assertThat(pieces.kept()).as("after the first trim").isEqualTo(8);
         pieces.trim();
         assertThat(pieces.kept()).isEqualTo(4);
         lendAndRelease(3);
@@ -84,7 +84,7 @@ final class LargePiecesTest {
             lent.add(few.lend(allocator, LARGE));
         }
         assertThat(few.areUsedUp(LARGE)).isTrue();
-        assertThat(few.areUsedUp(1000)).as("for small answers").isFalse();
+        assertThat(few.areUsedUp(1000)).as("for small responses").isFalse();
         lent.forEach(ByteBuf::release);
         assertThat(few.areShort()).isFalse();
         few.close();

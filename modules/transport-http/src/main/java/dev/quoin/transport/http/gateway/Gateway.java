@@ -71,7 +71,7 @@ public final class Gateway {
         return switch (method) {
             case ApiMethod.Unary unary ->
                 socket
-                        ? refused(exchange, StatusCode.UNIMPLEMENTED, "no stream: ask without WebSocket")
+                        ? refused(exchange, StatusCode.UNIMPLEMENTED, "not a streaming method: send the request without WebSocket")
                         : isTooLong(exchange)
                                 ? tooLong(exchange)
                                 : new UnaryCall(exchange, head, unary.handler(), maxBodyBytes(), answers.share());

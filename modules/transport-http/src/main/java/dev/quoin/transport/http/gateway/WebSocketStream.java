@@ -71,7 +71,7 @@ final class WebSocketStream extends SimpleChannelInboundHandler<WebSocketFrame> 
                 new WebSocketServerHandshakerFactory("", PROTOCOL, false, maxBytes).newHandshaker(whole);
         if (handshaker == null) {
             exchange.addHeader("Sec-WebSocket-Version", "13");
-            exchange.refuse(426, "only version 13 of WebSocket is spoken here");
+            exchange.refuse(426, "only WebSocket version 13 is supported");
             return;
         }
         Channel channel = exchange.connection().channel();

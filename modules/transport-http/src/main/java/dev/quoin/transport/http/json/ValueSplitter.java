@@ -66,7 +66,7 @@ public final class ValueSplitter {
             throw new JsonException("invalid character '" + (char) (next & 0x7f) + "' looking for beginning of value");
         }
         if (value.size() >= maxBytes) {
-            throw new JsonException("a request larger than " + maxBytes + " bytes");
+            throw new JsonException("the request is larger than " + maxBytes + " bytes");
         }
         value.write(next);
         if (inString) {

@@ -66,7 +66,7 @@ public record HttpOptions(
                         HEADER_BYTES,
                         ConfigType.BYTES,
                         "64KiB",
-                        "Largest headers of a request.",
+                        "Maximum size of the request headers.",
                         ConfigRange.between("1KiB", "16MiB"))
                 .key(
                         HEADER_TIMEOUT,
@@ -97,7 +97,7 @@ public record HttpOptions(
                         ANSWER_BYTES,
                         MemoryShare.of(MemoryPart.HEAP, 16),
                         "16MiB",
-                        "Responses converted to JSON at a time, in bytes. Further ones are refused.",
+                        "Memory for responses being converted to JSON. Further ones are refused.",
                         ConfigRange.atLeast("1MiB"))
                 .build();
     }

@@ -109,7 +109,7 @@ public final class Api {
         try {
             return prototype.getParserForType().parseFrom(CodedInputStream.newInstance(bytes));
         } catch (InvalidProtocolBufferException e) {
-            throw new UncheckedIOException("this member's own answer cannot be decoded", e);
+            throw new UncheckedIOException("cannot decode the local v3 response", e);
         }
     }
 }

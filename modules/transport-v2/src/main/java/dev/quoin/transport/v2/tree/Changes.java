@@ -85,7 +85,7 @@ public final class Changes {
     }
 
     private static V2Error contended(String path) {
-        return V2Error.request(V2Error.RAFT_INTERNAL, path + " is changed by too many others at the same time");
+        return V2Error.request(V2Error.RAFT_INTERNAL, path + " has too many concurrent modifications");
     }
 
     /** DELETE: deletes, or compares and deletes. */

@@ -38,7 +38,7 @@ public final class Tree {
     Look look(Api api, String path, boolean current) {
         List<String> steps = Paths.steps(path);
         if (steps.size() > DEEPEST) {
-            throw V2Error.request(V2Error.INVALID_FIELD, "a path of more than " + DEEPEST + " steps");
+            throw V2Error.request(V2Error.INVALID_FIELD, "the path has more than " + DEEPEST + " segments");
         }
         TxnRequest.Builder reads = TxnRequest.newBuilder();
         steps.forEach(step -> reads.addSuccess(read(paths.range(step).setSerializable(!current))));

@@ -122,7 +122,7 @@ final class Write {
         if (along.size() > MOST_ALONG) {
             throw new V2Error(
                     V2Error.INVALID_FIELD,
-                    wish.path() + " holds more than " + MOST_ALONG + " nodes: its end cannot be changed",
+                    wish.path() + " holds more than " + MOST_ALONG + " nodes: its TTL cannot be changed",
                     look.revision());
         }
         // Require that no descendant was modified or added.

@@ -65,7 +65,7 @@ public final class PeerGate {
                     + Long.toHexString(hello.to()));
         }
         if (hello.from() == 0 || hello.from() == identity.memberId()) {
-            return refused("member ID " + Long.toHexString(hello.from()) + " is not another member's");
+            return refused("member ID " + Long.toHexString(hello.from()) + " does not belong to another member");
         }
         if (removed.contains(hello.from())) {
             return new Grpc.Ending(
@@ -78,7 +78,7 @@ public final class PeerGate {
 
     private static Grpc.Ending version(Hello hello) {
         return refused(
-                "protocol version " + hello.version() + " is not spoken here, the latest known is " + Hello.VERSION);
+                "protocol version " + hello.version() + " is not supported; the latest supported version is " + Hello.VERSION);
     }
 
     private Grpc.Ending cluster(Hello hello) {

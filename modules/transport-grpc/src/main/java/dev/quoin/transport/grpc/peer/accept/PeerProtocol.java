@@ -29,7 +29,7 @@ public final class PeerProtocol implements ConnectionProtocol, Refusals {
 
     @Override
     public String title() {
-        return "the protocol of members over HTTP/2";
+        return "the Quoin peer protocol over HTTP/2";
     }
 
     @Override
@@ -77,7 +77,7 @@ public final class PeerProtocol implements ConnectionProtocol, Refusals {
 
     @Override
     public void refused(Channel channel, String why) {
-        notAPeer(channel, "not a member's connection: " + why);
+        notAPeer(channel, "not a peer connection: " + why);
     }
 
     /**
@@ -89,9 +89,9 @@ public final class PeerProtocol implements ConnectionProtocol, Refusals {
         Throwable cause =
                 failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof Http2Exception http2) {
-            notAPeer(channel, "not a member's connection: HTTP/2 " + http2.error());
+            notAPeer(channel, "not a peer connection: HTTP/2 " + http2.error());
         } else if (TlsFailure.reason(failure) instanceof String reason) {
-            notAPeer(channel, "not a member's connection: " + reason);
+            notAPeer(channel, "not a peer connection: " + reason);
         }
     }
 

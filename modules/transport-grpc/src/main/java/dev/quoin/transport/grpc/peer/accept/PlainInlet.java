@@ -44,7 +44,7 @@ final class PlainInlet extends PlainEnd {
     @Override
     public void signal(int flag) throws IOException {
         if (flag != PING) {
-            throw new IOException("a message that is compressed or no message at all");
+            throw new IOException("received a compressed or malformed message");
         }
         asked = true;
     }

@@ -82,7 +82,7 @@ public final class Reception {
 
     private AcceptedStream.Purpose messages(Hello hello, Channel stream) throws IOException {
         if (hello.lane() == null) {
-            throw new IOException("not a member's headers: no lane");
+            throw new IOException("invalid peer handshake: no lane");
         }
         Channel whole = leavesHttp2(hello) ? stream.parent() : stream;
         Inlets.Inlet inlet = inlets.open(hello.from(), hello.lane(), whole);
@@ -146,7 +146,7 @@ public final class Reception {
         @Override
         public void finished() {
             if (!asked) {
-                AcceptedStream.finish(stream, new Ending(Ending.INTERNAL, "a question without a message", ""), true);
+                AcceptedStream.finish(stream, new Ending(Ending.INTERNAL, "peer RPC has no request message", ""), true);
             }
         }
 

@@ -61,7 +61,7 @@ abstract class ClientStream extends StreamEnd {
 
     private void tooLate(Channel connection) {
         if (!begun) {
-            fail("no answer in time");
+            fail("timed out waiting for a response");
             connection.close();
         }
     }

@@ -98,7 +98,7 @@ public final class Dialler implements AutoCloseable {
         try {
             resolvers.execute(() -> resolve(setup, loop, done));
         } catch (RejectedExecutionException e) {
-            done.tryFailure(new IOException("too many lookups of names wait", e));
+            done.tryFailure(new IOException("too many pending DNS lookups", e));
         }
         return done;
     }

@@ -131,11 +131,11 @@ public final class PeerRpcs {
 
         @Override
         void broke(String why) {
-            finish(() -> done.failed(new ClusterException(Reason.IO, "cannot ask " + url() + ": " + why)));
+            finish(() -> done.failed(new ClusterException(Reason.IO, "cannot send request to " + url() + ": " + why)));
         }
 
         void tooLate() {
-            finish(() -> done.failed(new ClusterException(Reason.TIMEOUT, url() + " did not answer in time")));
+            finish(() -> done.failed(new ClusterException(Reason.TIMEOUT, url() + " did not respond in time")));
             if (stream != null) {
                 stream.close();
             }

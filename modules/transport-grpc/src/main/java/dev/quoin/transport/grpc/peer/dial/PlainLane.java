@@ -53,7 +53,7 @@ final class PlainLane extends PlainEnd {
     @Override
     public void signal(int flag) throws IOException {
         if (flag != ANSWER || !asked || context == null) {
-            throw new IOException("an answer that nobody asked for");
+            throw new IOException("unexpected ping acknowledgment");
         }
         asked = false;
         if (roundTrips != null) {
@@ -84,7 +84,7 @@ final class PlainLane extends PlainEnd {
             link.failed(url, why);
         } else {
             link.stayWithHttp2();
-            link.failed(url, "it agreed to leave HTTP/2 and did not: " + why);
+            link.failed(url, "peer agreed to plain framing but did not switch: " + why);
         }
     }
 }

@@ -131,7 +131,7 @@ public final class RemotePeer {
         LOG.atWarn()
                 .addKeyValue("remote-peer-id", Long.toHexString(id))
                 .addKeyValue("lane", lane)
-                .log("dropping messages: sending is slower than they come");
+                .log("dropping messages: the send queue is full");
         shared.handler().unreachable(id);
     }
 

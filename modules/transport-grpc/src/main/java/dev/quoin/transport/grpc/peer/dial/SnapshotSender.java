@@ -67,7 +67,7 @@ public final class SnapshotSender implements Runnable {
         } catch (IOException | RuntimeException e) {
             failed(Reason.IO, TlsFailure.text(e));
         } catch (TimeoutException e) {
-            failed(Reason.TIMEOUT, "the other member does not go on");
+            failed(Reason.TIMEOUT, "the snapshot receiver has stalled");
         } catch (ExecutionException e) {
             failed(Reason.IO, TlsFailure.text(e.getCause()));
         } catch (InterruptedException e) {

@@ -97,7 +97,7 @@ public final class EtcdClient {
             public void failed(ClusterException cause) {
                 underWay--;
                 done.failed(
-                        new ClusterException(cause.reason(), "cannot ask " + url + ": " + cause.getMessage(), cause));
+                        new ClusterException(cause.reason(), "cannot send request to " + url + ": " + cause.getMessage(), cause));
             }
         };
         HttpLink known = known(new Pool(url, request));

@@ -121,7 +121,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
             LOG.atInfo()
                     .addKeyValue("remote-peer-id", Long.toHexString(id))
                     .addKeyValue("url", url())
-                    .log("the member is an etcd: speaking its language, in which a lost data directory goes unnoticed");
+                    .log("peer runs etcd; using etcd's protocol, which cannot detect a lost data directory");
         }
         dial();
     }
@@ -172,7 +172,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
             LOG.atInfo()
                     .addKeyValue("remote-peer-id", Long.toHexString(id))
                     .addKeyValue("url", url())
-                    .log("the member is no etcd any more; speaking the language of Quoins");
+                    .log("peer no longer runs etcd; using Quoin's protocol");
             closeStreams();
         }
     }
@@ -310,7 +310,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
                     .addKeyValue("remote-peer-id", Long.toHexString(id))
                     .addKeyValue("url", url())
                     .addKeyValue("error", why)
-                    .log("failed to reach peer, which is an etcd");
+                    .log("failed to reach peer, which runs etcd");
         }
     }
 

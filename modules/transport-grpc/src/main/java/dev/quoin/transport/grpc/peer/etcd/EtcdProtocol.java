@@ -30,7 +30,7 @@ public final class EtcdProtocol implements ConnectionProtocol {
 
     @Override
     public String title() {
-        return "the protocol of etcds over HTTP/1.1";
+        return "the etcd peer protocol over HTTP/1.1";
     }
 
     @Override

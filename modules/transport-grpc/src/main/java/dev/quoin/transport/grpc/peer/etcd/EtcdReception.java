@@ -150,7 +150,7 @@ public final class EtcdReception {
                     .addKeyValue("remote-version", String.valueOf(headers.get(EtcdGreeting.VERSION)))
                     .addKeyValue("remote-cluster-id", String.valueOf(headers.get(EtcdGreeting.CLUSTER)))
                     .addKeyValue("error", why.text)
-                    .log("refused an etcd");
+                    .log("refused an etcd member");
         }
         return why;
     }

@@ -82,7 +82,7 @@ public final class EtcdSnapshotSender implements Runnable {
         } catch (IOException | RuntimeException e) {
             failed(Reason.IO, TlsFailure.text(e));
         } catch (TimeoutException e) {
-            failed(Reason.TIMEOUT, "the other member does not go on");
+            failed(Reason.TIMEOUT, "the snapshot receiver has stalled");
         } catch (ExecutionException e) {
             failed(Reason.IO, TlsFailure.text(e.getCause()));
         } catch (InterruptedException e) {

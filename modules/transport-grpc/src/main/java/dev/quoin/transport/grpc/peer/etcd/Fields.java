@@ -35,7 +35,7 @@ final class Fields {
                 return value;
             }
         }
-        throw new CorruptedFrameException("a damaged message of an etcd");
+        throw new CorruptedFrameException("malformed message from an etcd member");
     }
 
     /** Consumes a field's value. Returns it if it is a varint, or else 0. */
@@ -47,14 +47,14 @@ final class Fields {
             case LENGTH -> skip(in, varint(in));
             case FIXED_LONG -> skip(in, Long.BYTES);
             case FIXED_INT -> skip(in, Integer.BYTES);
-            default -> throw new CorruptedFrameException("a damaged message of an etcd");
+            default -> throw new CorruptedFrameException("malformed message from an etcd member");
         }
         return 0;
     }
 
     private static void skip(ByteBuf in, long length) {
         if (length < 0 || length > in.readableBytes()) {
-            throw new CorruptedFrameException("a damaged message of an etcd");
+            throw new CorruptedFrameException("malformed message from an etcd member");
         }
         in.skipBytes((int) length);
     }

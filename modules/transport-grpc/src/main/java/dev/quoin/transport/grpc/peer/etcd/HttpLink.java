@@ -74,7 +74,7 @@ final class HttpLink extends SimpleChannelInboundHandler<FullHttpResponse> {
     }
 
     private void tooLate() {
-        end(Reason.TIMEOUT, "no answer in time");
+        end(Reason.TIMEOUT, "timed out waiting for a response");
     }
 
     private void end(Reason reason, String why) {
@@ -100,7 +100,7 @@ final class HttpLink extends SimpleChannelInboundHandler<FullHttpResponse> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) {
         if (response.decoderResult().isFailure()) {
-            end(Reason.IO, "the answer is cut off, or is not HTTP");
+            end(Reason.IO, "the response is truncated or is not HTTP");
             return;
         }
         Map<String, String> headers = new HashMap<>();

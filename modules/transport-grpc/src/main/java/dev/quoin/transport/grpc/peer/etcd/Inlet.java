@@ -183,14 +183,14 @@ final class Inlet {
                 return "this member has been permanently removed from the cluster";
             }
             if (status == NOT_FOUND && version != null) {
-                return "the etcd does not know this member yet";
+                return "the etcd peer does not know this member yet";
             }
             if (status != OK) {
                 return "refused: " + head.status() + " ";
             }
             return EtcdGreeting.isKnown(version)
                     ? ""
-                    : "an etcd of version " + version + ", with which this version of Quoin cannot share a cluster";
+                    : "peer runs etcd version " + version + ", with which this version of Quoin cannot share a cluster";
         }
     }
 
@@ -208,7 +208,7 @@ final class Inlet {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            String why = cause instanceof ReadTimeoutException ? "no sign of life" : TlsFailure.text(cause);
+            String why = cause instanceof ReadTimeoutException ? "read timed out" : TlsFailure.text(cause);
             end(context.channel(), why);
             context.close();
         }

@@ -25,7 +25,7 @@ final class MessageBody implements RequestBody {
     @Override
     public void take(ByteBuf bytes) throws IOException {
         if (collected.readableBytes() + bytes.readableBytes() > most) {
-            throw new IOException("a message of more than " + most + " bytes");
+            throw new IOException("message is larger than " + most + " bytes");
         }
         collected.writeBytes(bytes);
     }

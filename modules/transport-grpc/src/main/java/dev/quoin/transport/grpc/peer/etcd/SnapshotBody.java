@@ -35,7 +35,7 @@ final class SnapshotBody implements RequestBody {
         }
         long length = head.getLong(head.readerIndex());
         if (length <= 0 || length > most) {
-            throw new IOException("a snapshot behind a message of " + Long.toUnsignedString(length) + " bytes");
+            throw new IOException("snapshot message has an invalid size of " + Long.toUnsignedString(length) + " bytes");
         }
         if (head.readableBytes() >= Long.BYTES + length) {
             begun = true;
@@ -54,7 +54,7 @@ final class SnapshotBody implements RequestBody {
     @Override
     public void end() throws IOException {
         if (!begun) {
-            throw new IOException("a snapshot that ends within its message");
+            throw new IOException("snapshot is truncated in its leading message");
         }
         transfer.finished();
     }

@@ -61,14 +61,14 @@ final class StreamMessages extends ByteToMessageDecoder {
             case ALIVE -> in.skipBytes(1);
             case ENTRIES -> entries(in, start + 1, out);
             case WHOLE -> whole(in, start + 1, out);
-            default -> throw new CorruptedFrameException("unknown form " + form + " on a stream of appends");
+            default -> throw new CorruptedFrameException("unknown message type " + form + " on the append stream");
         }
     }
 
     private long length(ByteBuf in, int at) {
         long length = in.getLong(at);
         if (length < 0 || length > most) {
-            throw new CorruptedFrameException("a message of " + Long.toUnsignedString(length) + " bytes");
+            throw new CorruptedFrameException("invalid message size of " + Long.toUnsignedString(length) + " bytes");
         }
         return length;
     }
@@ -136,7 +136,7 @@ final class StreamMessages extends ByteToMessageDecoder {
             }
             size += length(in, at);
             if (size > most) {
-                throw new CorruptedFrameException("an append of more than " + most + " bytes");
+                throw new CorruptedFrameException("append message is larger than " + most + " bytes");
             }
             at += Long.BYTES + (int) in.getLong(at);
         }

@@ -34,7 +34,7 @@ public final class Marker {
             byte next = in.readByte();
             matched = next == BYTES[matched] ? matched + 1 : next == BYTES[0] ? 1 : 0;
             if (++skipped > MAX_SKIPPED) {
-                throw new IOException("no end of HTTP/2 in " + MAX_SKIPPED + " bytes");
+                throw new IOException("no plain framing marker within " + MAX_SKIPPED + " bytes");
             }
         }
         return matched == BYTES.length;

@@ -94,7 +94,7 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
     private void look(ChannelHandlerContext context) {
         long silent = System.nanoTime() - heard;
         if (silent >= idleNanos) {
-            end("no sign of life for " + TimeUnit.NANOSECONDS.toMillis(idleNanos) + " ms");
+            end("no data received for " + TimeUnit.NANOSECONDS.toMillis(idleNanos) + " ms");
             // Bypass TLS, whose close would wait for the peer.
             context.channel().unsafe().close(context.newPromise());
             return;

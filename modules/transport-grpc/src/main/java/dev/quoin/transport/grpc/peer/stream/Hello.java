@@ -94,7 +94,7 @@ public record Hello(
                     urls(headers.get(URLS)),
                     Grpc.isPlain(headers));
         } catch (IllegalArgumentException e) {
-            throw new IOException("not a member's headers: " + e.getMessage(), e);
+            throw new IOException("invalid peer handshake: " + e.getMessage(), e);
         }
     }
 
@@ -114,7 +114,7 @@ public record Hello(
                 Arrays.stream(joined.toString().split(",")).map(URI::create).toList();
         for (URI url : urls) {
             if (!ListenUrl.isOne(url) || url.getRawAuthority() == null) {
-                throw new IllegalArgumentException("no URL of a member: " + url);
+                throw new IllegalArgumentException("invalid peer URL: " + url);
             }
         }
         return urls;

@@ -27,7 +27,7 @@ public final class MessageAssembler {
          * @throws IOException if the flag is not valid here
          */
         default void signal(int flag) throws IOException {
-            throw new IOException("a message that is compressed or no message at all");
+            throw new IOException("received a compressed or malformed message");
         }
     }
 
@@ -91,11 +91,11 @@ public final class MessageAssembler {
             return;
         }
         if (flag != 0) {
-            throw new IOException("a message that is compressed or no message at all");
+            throw new IOException("received a compressed or malformed message");
         }
         if (length < 0 || length > maxBytes) {
             throw new IOException(
-                    "a message of " + Integer.toUnsignedString(length) + " bytes, at most " + maxBytes + " are taken");
+                    "message has " + Integer.toUnsignedString(length) + " bytes, at most " + maxBytes + " are allowed");
         }
         message = length == 0 ? EMPTY : new byte[length];
         filled = 0;

@@ -56,13 +56,13 @@ public record PeerSettings(
                         QUEUE_MESSAGES,
                         ConfigType.INTEGER,
                         "4096",
-                        "Messages that may wait to be sent to one member.",
+                        "Maximum number of queued messages per member.",
                         ConfigRange.between("16", "2147483647"))
                 .size(
                         QUEUE_BYTES,
                         MemoryShare.atMostDefault(MemoryPart.HEAP, 4),
                         "64MiB",
-                        "Bytes that may wait to be sent to one member.",
+                        "Maximum size of the queued messages per member.",
                         ConfigRange.between("1MiB", "2147483647"))
                 .key(
                         DIAL_TIMEOUT,
@@ -86,7 +86,7 @@ public record PeerSettings(
                         MAX_CONNECTIONS,
                         ConfigType.INTEGER,
                         "1000",
-                        "Connections that other members may open.",
+                        "Maximum number of inbound peer connections.",
                         ConfigRange.between("1", "2147483647"))
                 .choice(
                         FRAMING,

@@ -72,7 +72,7 @@ public final class SnapshotIntake implements AutoCloseable {
         try {
             threads.execute(transfer);
         } catch (RejectedExecutionException e) {
-            throw new IOException("too many snapshots come in already", e);
+            throw new IOException("too many snapshots are being received", e);
         }
         stream.config().setAutoRead(false);
         stream.read();
