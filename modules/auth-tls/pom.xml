@@ -13,14 +13,14 @@
 
   <artifactId>quoin-auth-tls</artifactId>
   <name>Quoin: auth-tls</name>
-  <description>Certificates for listeners and members, read again when they change, and identities from them.</description>
+  <description>TLS certificates for clients and peers, with automatic reloading and certificate-based identities.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-api</artifactId>
     </dependency>
-    <!-- makes certificates, which the JDK cannot, and reads the older forms of keys -->
+    <!-- Generates certificates, which the JDK cannot do, and parses legacy key formats. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>

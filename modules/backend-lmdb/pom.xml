@@ -16,7 +16,7 @@
   <description>The storage backend on LMDB.</description>
 
   <properties>
-    <!-- Both compilers: these tests encrypt much. -->
+    <!-- Enable both JIT compilers, because these tests are encryption-heavy. -->
     <quoin.test.compiler/>
   </properties>
 
@@ -40,7 +40,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- another program's eyes on our files; it brings the library that we take out of it below -->
+      <!-- Checks our files independently in tests, and brings in the native library that is extracted below. -->
       <groupId>org.lmdbjava</groupId>
       <artifactId>lmdbjava</artifactId>
       <version>${lmdbjava.version}</version>
@@ -51,7 +51,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The library alone goes into our jar: the jar that it comes in has a name that no module can have. -->
+        <!-- Copy only the native library into our jar, because its own jar has no valid module name. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -16,7 +16,7 @@
   <description>The storage backend on MapDB, in pure Java.</description>
 
   <properties>
-    <!-- Both compilers: these tests encrypt much. -->
+    <!-- Enable both JIT compilers, because these tests are encryption-heavy. -->
     <quoin.test.compiler/>
   </properties>
 
@@ -34,7 +34,7 @@
       <artifactId>mapdb</artifactId>
       <version>${mapdb.version}</version>
       <exclusions>
-        <!-- It asks for ranges of versions, which would make the build depend on the day; they are pinned below. -->
+        <!-- MapDB declares version ranges. They are pinned below to keep the build reproducible. -->
         <exclusion>
           <groupId>*</groupId>
           <artifactId>*</artifactId>

@@ -16,7 +16,7 @@
   <description>The storage backend on RocksDB.</description>
 
   <properties>
-    <!-- Both compilers: these tests encrypt much. -->
+    <!-- Enable both JIT compilers, because these tests are encryption-heavy. -->
     <quoin.test.compiler/>
   </properties>
 

@@ -13,10 +13,10 @@
 
   <artifactId>quoin-backend-support</artifactId>
   <name>Quoin: backend-support</name>
-  <description>Parts that most storage backends need, for authors of backends to build on and to bundle.</description>
+  <description>Building blocks for storage backends, which a backend may bundle.</description>
 
   <properties>
-    <!-- Both compilers: these tests encrypt much. -->
+    <!-- Enable both JIT compilers, because these tests are encryption-heavy. -->
     <quoin.test.compiler/>
   </properties>
 

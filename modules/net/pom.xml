@@ -13,7 +13,7 @@
 
   <artifactId>quoin-net</artifactId>
   <name>Quoin: net</name>
-  <description>The listener that several protocols share: sockets, event loops, TLS, and the first bytes of a connection.</description>
+  <description>The listener that several protocols share: sockets, event loops, TLS, and protocol detection.</description>
 
   <dependencies>
     <dependency>

@@ -13,10 +13,10 @@
 
   <artifactId>quoin-seal</artifactId>
   <name>Quoin: seal</name>
-  <description>Encryption at rest: keys of the operator, of files and of stores, and encrypted files.</description>
+  <description>Encryption at rest: master keys, data keys and encrypted files.</description>
 
   <properties>
-    <!-- Both compilers: these tests encrypt much. -->
+    <!-- Enable both JIT compilers, because these tests are encryption-heavy. -->
     <quoin.test.compiler/>
   </properties>
 

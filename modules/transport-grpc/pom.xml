@@ -49,7 +49,7 @@
       <artifactId>quoin-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- the tests' client, and nothing else: the server needs no gRPC library -->
+    <!-- Used only by the test client. The server needs no gRPC library. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-transport-grpcjava</artifactId>
   <name>Quoin: transport-grpcjava</name>
-  <description>The client API on the server of grpc-java. A plugin to drop in: the distribution does not hold it.</description>
+  <description>The client API on the grpc-java server. An optional plugin that is not part of the distribution.</description>
 
   <dependencies>
     <dependency>
@@ -25,7 +25,7 @@
       <artifactId>grpc-netty</artifactId>
     </dependency>
     <dependency>
-      <!-- gRPC looks for these classes, and must not find those of the distribution's own Netty -->
+      <!-- gRPC probes for these classes, and must not load them from the distribution's Netty. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
       <scope>runtime</scope>
@@ -44,7 +44,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- the plugin as a folder, for plugins/ and for quoin assemble -->
+            <!-- Packages the plugin as a directory, for plugins/ and for quoin assemble. -->
             <id>libraries</id>
             <phase>package</phase>
             <goals>
@@ -53,7 +53,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/plugin/grpcjava</outputDirectory>
-              <!-- the api, which is always the distribution's; an empty jar; annotations that only compilers read -->
+              <!-- Excludes the API, which the distribution provides, an empty jar, and compile-time annotations. -->
               <excludeArtifactIds>quoin-api,grpc-context,jspecify,animal-sniffer-annotations,annotations,error_prone_annotations,j2objc-annotations,jsr305,listenablefuture</excludeArtifactIds>
             </configuration>
           </execution>

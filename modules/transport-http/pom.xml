@@ -13,7 +13,7 @@
 
   <artifactId>quoin-transport-http</artifactId>
   <name>Quoin: transport-http</name>
-  <description>The client API as JSON over HTTP/1.1 and WebSocket, and the operational pages.</description>
+  <description>The client API as JSON over HTTP/1.1 and WebSocket, and the operational endpoints.</description>
 
   <dependencies>
     <dependency>

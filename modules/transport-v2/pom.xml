@@ -13,7 +13,7 @@
 
   <artifactId>quoin-transport-v2</artifactId>
   <name>Quoin: transport-v2</name>
-  <description>The API of etcd 2 over the keys of the v3 API. A plugin to drop in: the distribution does not hold it.</description>
+  <description>The etcd v2 API on top of v3 keys. An optional plugin that is not part of the distribution.</description>
 
   <dependencies>
     <dependency>
@@ -34,7 +34,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- a node whose keys the pages show -->
+      <!-- An embedded member for the tests. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-embedded</artifactId>
       <scope>test</scope>
@@ -48,7 +48,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- the plugin as a folder, for plugins/ and for quoin assemble -->
+            <!-- Packages the plugin as a directory, for plugins/ and for quoin assemble. -->
             <id>libraries</id>
             <phase>package</phase>
             <goals>
@@ -57,7 +57,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/plugin/v2</outputDirectory>
-              <!-- the api, which is always the distribution's; annotations that only compilers read -->
+              <!-- Excludes the API, which the distribution provides, and compile-time annotations. -->
               <excludeArtifactIds>quoin-api,jspecify,error_prone_annotations</excludeArtifactIds>
             </configuration>
           </execution>

@@ -14,7 +14,6 @@ import java.util.Set;
 
 /** Provides the backend on MapDB. */
 public final class MapdbBackendProvider implements StorageBackendProvider {
-    /** Makes the provider that the service loader finds. */
     public MapdbBackendProvider() {}
 
     @Override

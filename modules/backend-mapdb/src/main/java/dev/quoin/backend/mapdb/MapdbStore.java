@@ -33,7 +33,7 @@ final class MapdbStore implements BaseStore {
     private final List<String> tables;
     private volatile Reading reading;
 
-    /** One state with MapDB over it. */
+    /** A state and the read-only MapDB instance that is opened on it. */
     record Reading(PageSpace.State state, Trees trees) {}
 
     private MapdbStore(MapdbConfig config, Path directory, DirectoryLock lock, PageSpace space, List<String> tables) {
@@ -127,7 +127,7 @@ final class MapdbStore implements BaseStore {
         return writer.inUseBytes();
     }
 
-    /** Freed space is reused, so it counts as available. */
+    /** Returns the available bytes. Freed space is reused, so it counts as available. */
     @Override
     public long room() {
         return Volume.room(directory, diskBytes() - inUseBytes());

@@ -16,7 +16,7 @@ final class Marker {
 
     private Marker() {}
 
-    /** Call this only after the pages are durable. */
+    /** Creates the marker. Call this only after the pages are durable. */
     static void create(Path directory) {
         try {
             Files.createFile(directory.resolve(NAME));

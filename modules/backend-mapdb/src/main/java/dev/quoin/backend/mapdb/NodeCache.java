@@ -16,7 +16,7 @@ import org.mapdb.Store;
 final class NodeCache implements Store {
     private final Store store;
     private final int capacity;
-    /** The least recently used comes first. */
+    /** Cached nodes, least recently used first. */
     private final LinkedHashMap<Long, Node<?>> nodes = new LinkedHashMap<>(16, 0.75f, true);
 
     /** A cached node. It is dirty if it has not been written to the store. */

@@ -109,7 +109,7 @@ final class PageFile implements AutoCloseable {
         }
     }
 
-    /** The old mapping is left to the garbage collector, because readers may still use it. */
+    /** Maps the file again. The old mapping is left to the garbage collector, because readers may still use it. */
     private void remap(long length) throws IOException {
         int words = (int) (length / SIZE / 64 + 1);
         if (words > checked.length) {
@@ -118,7 +118,7 @@ final class PageFile implements AutoCloseable {
         map = channel.map(FileChannel.MapMode.READ_ONLY, 0, length / SIZE * SIZE, Arena.ofAuto());
     }
 
-    /** Makes all that was written durable. */
+    /** Makes all previous writes durable. */
     void force() {
         try {
             channel.force(true);

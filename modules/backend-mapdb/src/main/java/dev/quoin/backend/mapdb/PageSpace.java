@@ -19,8 +19,8 @@ import java.util.TreeMap;
  */
 final class PageSpace implements AutoCloseable {
     /**
-     * Two alternating states with two copies each. A torn write affects only the new state, and a corrupt page only one
-     * copy.
+     * The number of superblock pages: two alternating states with two copies each. A torn write affects only the new
+     * state, and a corrupt page only one copy.
      */
     private static final int SUPERBLOCKS = 4;
 
@@ -29,7 +29,7 @@ final class PageSpace implements AutoCloseable {
 
     private final PageFile file;
     private final BitSet free = new BitSet();
-    /** Pages that later states no longer refer to, with the first state that does not. */
+    /** Pages that newer states no longer use, grouped by the first state that does not use them. */
     private final Deque<Retired> retired = new ArrayDeque<>();
     /** The number of readers of each state. */
     private final TreeMap<Long, Integer> readers = new TreeMap<>();
@@ -41,7 +41,7 @@ final class PageSpace implements AutoCloseable {
 
     private record Retired(long sequence, BitSet pages) {}
 
-    /** One whole state. */
+    /** A complete, committed state of the space. */
     record State(Superblock root, PageTable table) {
         long sequence() {
             return root.sequence();

@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
  * is a page of zeros that is not stored.
  */
 final class PageTable {
-    /** Entries in a block, which fill a page. */
+    /** The number of entries in a block. A block fills one page. */
     static final int BLOCK = PageFile.SIZE / Long.BYTES;
 
     private final long[][] blocks;
@@ -54,7 +54,7 @@ final class PageTable {
         return (int) entry;
     }
 
-    /** Collects changes for the table that follows this one. */
+    /** Collects the changes that produce the next version of this table. */
     final class Change {
         private final boolean[] copied;
         private long[][] changed;

@@ -10,7 +10,10 @@ import org.mapdb.DBException;
 import org.mapdb.DataInput2;
 import org.mapdb.volume.Volume;
 
-/** MapDB's view of one state: bytes at offsets, found page by page. Read-only; {@link WritableVolume} adds the rest. */
+/**
+ * A read-only MapDB volume over one state, which resolves offsets through the page table. {@link WritableVolume} adds
+ * writing.
+ */
 class PageVolume extends Volume {
     static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);

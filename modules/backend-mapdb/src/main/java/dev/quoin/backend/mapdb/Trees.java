@@ -30,12 +30,12 @@ final class Trees {
         this.all = names.stream().map(name -> tree(db, name)).toList();
     }
 
-    /** The names of trees for tables, in the order of their ordinals. */
+    /** Returns the tree names of the tables, in ordinal order. */
     static List<String> namesOf(List<Table> tables) {
         return tables.stream().map(table -> PREFIX + table.name()).toList();
     }
 
-    /** Opens the writer's trees, and makes the missing ones. */
+    /** Opens the writer's trees, creating any that are missing. */
     static Trees writable(Volume volume, boolean present, List<String> wanted, Tuning tuning) {
         // No locking or header checksum is needed: there is one thread, and pages have checksums.
         DB db = DBMaker.volumeDB(volume, present)

@@ -9,7 +9,6 @@ import dev.quoin.api.host.Knobs;
  *     written once per memtable. Each holds up to 32 keys and 32 KiB of values on the heap
  */
 record Tuning(int cachedNodes) {
-    /** Reads the knobs. */
     static Tuning of(Knobs knobs) {
         return new Tuning(knobs.number("mapdb.cached-nodes", 12));
     }

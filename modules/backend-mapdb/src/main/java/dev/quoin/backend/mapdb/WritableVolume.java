@@ -20,7 +20,7 @@ final class WritableVolume extends PageVolume {
     private PageTable base;
     private long pages;
     private final Map<Long, MemorySegment> dirty = new LinkedHashMap<>();
-    /** Pages of the next state that were written already. */
+    /** Pages of the next state that have already been written. */
     private final Map<Long, Long> written = new HashMap<>();
 
     WritableVolume(PageSpace space, int mostDirty) {

@@ -18,18 +18,18 @@ final class Writer {
     /** The margin for {@link #GROWN}, in pages. */
     private static final int LEAST_PAGES = 2048;
 
-    /** The trees are also copied if live data is less than their size divided by this. Such a copy is quick. */
+    /** The trees are also copied if live data is less than their size divided by this factor. Such a copy is quick. */
     private static final int EMPTIED = 4;
 
     /**
-     * Growth triggers no copy unless more than one in this many writes removes or replaces a record, which exempts bulk
+     * Growth triggers a copy only if more than 1 in this many writes removes or replaces a record. This exempts bulk
      * loads.
      */
     private static final int WRITES_PER_OBSOLETE = 8;
 
     /**
-     * A sync copies this multiple of the {@link Copying#work} that it wrote. More than 1, so that a copy catches up
-     * with appends; and small, because commits wait for the sync.
+     * Ratio of the {@link Copying#work} that a sync copies to the work that it writes. It exceeds 1 so that a copy
+     * catches up with appends, and is small because commits wait for the sync.
      */
     private static final int COPIED_FOR_EACH = 2;
 
@@ -49,7 +49,9 @@ final class Writer {
     private @Nullable Copying copying;
     private volatile long freeBytes;
 
-    /** The steps that packing may still take. Bounded, because concurrent writes can keep using the end of the file. */
+    /**
+     * The number of packing steps left. It is bounded, because concurrent writes can keep using the end of the file.
+     */
     private long packSteps;
 
     private boolean reclaimIsPacking;

@@ -1,6 +1,6 @@
 /**
- * The storage backend on MapDB, for machines where no native library is allowed. MapDB lives in a file of pages that
- * are never overwritten in place.
+ * The MapDB storage backend, for machines that do not allow native libraries. MapDB's data is stored in a file of
+ * copy-on-write pages.
  */
 @NullMarked
 package dev.quoin.backend.mapdb;

@@ -26,7 +26,7 @@ class MapdbSpaceTest {
     Path directory;
 
     @Test
-    void staysFlat() {
+    void spaceUsageStaysFlatUnderChurn() {
         try (StorageBackend backend = open()) {
             for (int commit = 0; commit < COMMITS; commit++) {
                 replace(backend, commit);

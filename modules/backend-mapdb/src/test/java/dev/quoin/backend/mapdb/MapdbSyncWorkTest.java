@@ -15,7 +15,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commits wait for syncs, so the work of one sync must not grow with the store. The file's size shows that work. */
+/**
+ * Tests that the work of one sync does not grow with the store, because commits wait for syncs. The work is measured by
+ * the file size.
+ */
 class MapdbSyncWorkTest {
 
     private static final Table TABLE = new Table(0, "values");

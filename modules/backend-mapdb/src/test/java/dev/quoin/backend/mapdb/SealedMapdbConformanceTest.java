@@ -7,9 +7,9 @@ import dev.quoin.seal.MasterKeys;
 import dev.quoin.testkit.storage.FullVolumeTests;
 import dev.quoin.testkit.storage.StorageBackendConformance;
 
-/** The whole contract holds for the encrypted store over this backend too. */
+/** Runs all conformance tests on an encrypted MapDB store. */
 class SealedMapdbConformanceTest extends StorageBackendConformance implements FullVolumeTests {
-    /** The kit requires a no-argument constructor. */
+    /** A provider with the no-argument constructor that the conformance kit requires. */
     public static final class Provider extends SealedBackendProvider {
         public Provider() {
             super(
@@ -24,7 +24,7 @@ class SealedMapdbConformanceTest extends StorageBackendConformance implements Fu
         return new Provider();
     }
 
-    /** The backend finds most damage itself, and its own test flips many bits. */
+    /** Flips few bits, because the backend detects most damage itself and its own test flips many. */
     @Override
     public int flipsPerFile() {
         return 6;

@@ -13,7 +13,6 @@ import dev.quoin.api.host.Knobs;
  *     costs less; refusals are delayed
  */
 record Tuning(int newcomerShare, int bulkShare, int misuseShare, int refusalRestMillis) {
-    /** Reads the knobs. */
     static Tuning of(Knobs knobs) {
         return new Tuning(
                 knobs.number("net.newcomer-share", 8),

@@ -6,7 +6,7 @@ import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Two URLs for one port have one socket, and it is bound with TLS. */
+/** Tests that a TLS URL and a plaintext URL for the same port share one socket, which is bound with TLS. */
 class SharedPlacesTest {
     private static final URI CLEAR = URI.create("http://LocalHost:2379");
     private static final URI TLS = URI.create("https://localhost:2379");

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tasks of other threads run in order, and a connection that they write to is flushed once. */
+/** Tests that tasks from other threads run in order, and that a connection they write to is flushed once. */
 class LoopQueueTest {
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final LoopQueue queue = TestLoops.of(channel.eventLoop());

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Requests that the member cannot process yet slow their clients down, and are not refused. */
+/** Tests that requests which the member cannot process yet apply backpressure to their clients, and are not refused. */
 final class BackpressureTest extends RawTest {
 
     private static final String WRITE = "/quoin.test.Kit/Write";

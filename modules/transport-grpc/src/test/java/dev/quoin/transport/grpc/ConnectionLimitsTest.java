@@ -65,7 +65,7 @@ final class ConnectionLimitsTest extends RawTest {
     }
 
     @Test
-    void pingsBetweenResponsesAreFine() throws Exception {
+    void acceptsPingsBetweenResponses() throws Exception {
         try (RawConnection connection = RawConnection.open(start())) {
             for (int i = 0; i < 10; i++) {
                 connection.sync();
@@ -76,7 +76,7 @@ final class ConnectionLimitsTest extends RawTest {
     }
 
     @Test
-    void aSilentClientIsPingedAndStaysWhenItAnswers() throws Exception {
+    void keepsIdleClientThatAcknowledgesPings() throws Exception {
         TransportLimits limits = limits(9, Duration.ofMillis(50), Duration.ofSeconds(20));
         try (RawConnection connection = RawConnection.open(start(limits))) {
             for (int i = 0; i < 3; i++) {
@@ -88,7 +88,7 @@ final class ConnectionLimitsTest extends RawTest {
     }
 
     @Test
-    void aSilentClientThatDoesNotAnswerIsDisconnected() throws Exception {
+    void disconnectsIdleClientThatIgnoresPings() throws Exception {
         Recorder recorder = record();
         TransportLimits limits = limits(9, Duration.ofMillis(50), Duration.ofMillis(50));
         try (RawConnection connection = RawConnection.open(start(limits))) {

@@ -156,7 +156,7 @@ final class GrpcProtocolTest extends RawTest {
     }
 
     @Test
-    void compressedRequestsAreUnderstood() throws Exception {
+    void acceptsCompressedRequests() throws Exception {
         try (RawConnection connection = RawConnection.open(start())) {
             byte[] content = "again and again ".repeat(1000).getBytes(java.nio.charset.StandardCharsets.US_ASCII);
             connection

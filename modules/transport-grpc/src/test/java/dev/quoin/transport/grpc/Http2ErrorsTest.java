@@ -93,7 +93,7 @@ final class Http2ErrorsTest extends RawTest {
 
     @ParameterizedTest
     @MethodSource("connectionErrors")
-    void endsTheConnection(int error, Mistake mistake) throws Exception {
+    void connectionErrorClosesOnlyItsConnection(int error, Mistake mistake) throws Exception {
         InetSocketAddress address = start();
         try (RawConnection bad = RawConnection.open(address);
                 RawConnection good = RawConnection.open(address)) {
@@ -138,7 +138,7 @@ final class Http2ErrorsTest extends RawTest {
 
     @ParameterizedTest
     @MethodSource("streamErrors")
-    void endsTheStreamAlone(int error, Mistake mistake) throws Exception {
+    void streamErrorResetsOnlyTheStream(int error, Mistake mistake) throws Exception {
         config.put("max-header-list", "8KiB");
         record();
         try (RawConnection connection = RawConnection.open(start())) {

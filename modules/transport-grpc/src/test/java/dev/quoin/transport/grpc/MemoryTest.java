@@ -113,7 +113,7 @@ final class MemoryTest extends RawTest {
     private void awaitLeak() {
         while (leaks.isEmpty()) {
             System.gc();
-            // The detector reports when it is next asked to track something.
+            // The leak detector reports leaks only when it next tracks a buffer.
             ByteBufAllocator.DEFAULT.directBuffer(1).release();
         }
     }

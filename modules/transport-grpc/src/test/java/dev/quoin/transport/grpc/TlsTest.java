@@ -58,7 +58,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** TLS with ALPN, client certificates, and certificates that change while the server runs. */
+/** Tests TLS with ALPN, client certificates, and certificate changes while the server runs. */
 final class TlsTest {
     private static final String METHOD = "/quoin.test.Kit/Who";
 

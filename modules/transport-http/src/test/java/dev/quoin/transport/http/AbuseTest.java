@@ -141,7 +141,7 @@ final class AbuseTest extends HttpTest {
         "POST /v3/kv/range/ HTTP/1.1,404",
         "OPTIONS * HTTP/1.1,200"
     })
-    void requestLines(String line, String status) throws Exception {
+    void validatesRequestLine(String line, String status) throws Exception {
         serve();
         assertThat(status(raw(line + "\r\n" + CLOSE))).isEqualTo(status);
     }

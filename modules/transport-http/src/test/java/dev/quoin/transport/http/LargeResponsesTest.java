@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Large responses are converted to JSON away from the event loop. */
+/** Tests that large responses are converted to JSON off the event loop. */
 final class LargeResponsesTest extends HttpTest {
 
     @Test

@@ -27,7 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Streams, in one HTTP exchange and over WebSocket. */
+/** Tests streams, both in one HTTP exchange and over WebSocket. */
 final class StreamsTest extends HttpTest {
     private static final String KEEP_ALIVE = "/etcdserverpb.Lease/LeaseKeepAlive";
     private static final String SNAPSHOT = "/etcdserverpb.Maintenance/Snapshot";

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** gRPC and HTTP/1.1 on one port, and each of them without the other. */
+/** Tests gRPC and HTTP/1.1 on one port, and each protocol alone. */
 final class TwoProtocolsTest {
     private static final RangeResponse ANSWER =
             RangeResponse.newBuilder().setCount(5).build();

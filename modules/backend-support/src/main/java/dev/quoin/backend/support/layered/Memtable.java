@@ -21,7 +21,7 @@ public final class Memtable {
     private long bytes;
     private long lastBytes;
 
-    /** A version of a key: its value since a commit, and the version before. */
+    /** A version of a key: the value written by one commit, and a link to the previous version. */
     private record Version(
             long commit, byte[] value, @Nullable Version older) {
         private static @Nullable Version at(@Nullable Version newest, long commit) {

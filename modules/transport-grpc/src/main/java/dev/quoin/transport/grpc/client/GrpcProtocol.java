@@ -27,7 +27,7 @@ public final class GrpcProtocol implements CarriesHttp {
     private final HeldMemory memory;
     private @Nullable ConnectionProtocol http;
 
-    /** Serves the methods that the context offers. */
+    /** Creates the protocol for the context's methods. */
     public GrpcProtocol(ClientTransportContext context, ClientTransportSettings config) {
         Tuning tuning = Tuning.of(KnobSettings.ofProcess());
         pieces = new LargePieces(config.maxAnswerBytes(), tuning);

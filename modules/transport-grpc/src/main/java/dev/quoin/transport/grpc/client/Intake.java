@@ -47,7 +47,10 @@ final class Intake {
     private long bufferedBytes;
     private int heldRequests;
 
-    /** True while the port has a claim of this connection. With one claim each, connections take turns. */
+    /**
+     * True while this connection has a reservation queued at the port. Each connection has at most one, so connections
+     * are served in turn.
+     */
     private boolean claiming;
 
     private boolean waitedSinceCheck;
@@ -131,7 +134,7 @@ final class Intake {
         waiting.remove(transfer);
         granted.add(transfer);
         grantedBytes += transfer.size;
-        // The next check may come at once, so it must not count.
+        // Exempt this grant from the next progress check, which may run immediately.
         transfer.receivedAtCheck = -MIN_PROGRESS;
         transfer.call.granted(transfer.size);
     }

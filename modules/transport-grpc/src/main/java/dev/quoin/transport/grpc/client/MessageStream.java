@@ -107,7 +107,7 @@ abstract class MessageStream extends Http2Stream {
         }
     }
 
-    /** Sends a message; on the event loop. */
+    /** Sends a message. Event loop only. */
     final void sendMessage(Object message) {
         int size = size(message);
         int whole = MessageMemory.PREFIX + size;

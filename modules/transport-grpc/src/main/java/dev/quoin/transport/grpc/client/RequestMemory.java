@@ -57,7 +57,7 @@ final class RequestMemory {
         return false;
     }
 
-    /** Counts a request that has arrived already. */
+    /** Counts a request that has already arrived, even if that exceeds the limit. */
     synchronized void force(long bytes) {
         reserved += bytes;
     }
@@ -76,7 +76,7 @@ final class RequestMemory {
         buffered.addAndGet(bytes);
     }
 
-    /** Returns true if clients have sent so much without a grant that their connections should not be read. */
+    /** Returns true if clients have sent so much without a grant that reading from their connections should pause. */
     boolean isScarce() {
         return buffered.get() > pauseAbove;
     }

@@ -9,7 +9,6 @@ import dev.quoin.api.host.Knobs;
  *     64 MiB is retained for a few seconds
  */
 record Tuning(int keptPieces) {
-    /** Reads the knobs. */
     static Tuning of(Knobs knobs) {
         return new Tuning(knobs.number("grpc.kept-pieces", 256));
     }

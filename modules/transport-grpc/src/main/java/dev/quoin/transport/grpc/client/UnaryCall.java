@@ -69,7 +69,9 @@ final class UnaryCall extends GrpcCall implements Runnable {
         }
     }
 
-    /** Lets the client send the whole request, however narrow the stream's window is or becomes. */
+    /**
+     * Extends the stream window so that the client can send the whole request, even if the initial window is narrowed.
+     */
     void granted(int size) {
         extendWindow(size);
     }

@@ -122,7 +122,8 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         output.settings(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, streamWindow());
         touched();
         if (narrowed) {
-            // Consumed bytes that were not yet worth a frame may exceed the narrow window.
+            // Announce consumed bytes that were held back as too few for a frame, because they may exceed the narrow
+            // window.
             for (Http2Stream stream : streams.values()) {
                 stream.consumed(0);
             }

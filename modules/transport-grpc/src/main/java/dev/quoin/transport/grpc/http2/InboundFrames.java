@@ -22,13 +22,13 @@ final class InboundFrames implements Http2FrameListener {
     private static final int MAX_EMPTY_DATA = 64;
 
     /**
-     * A client that opens streams only to reset them costs the server work that the limit on open streams does not
-     * count (CVE-2023-44487). The bound is far above what cancelled calls cause even when a client gives up on all it
-     * has.
+     * The limit on stream resets per second. Opening streams only to reset them causes work that the limit on open
+     * streams does not bound (CVE-2023-44487). A legitimate client stays far below this limit, even if it cancels all
+     * its calls.
      */
     private static final int MAX_RESETS = 10_000;
 
-    /** The resets and frames of refused requests per second above which the connection is throttled. */
+    /** The connection is throttled above this rate per second of resets and of frames for refused requests. */
     private static final int MAX_IN_VAIN = 100;
 
     /** The limit per second on SETTINGS, PRIORITY, GOAWAY and ping acknowledgments. A client needs only a few. */

@@ -20,7 +20,7 @@ final class GrpcTimeoutTest {
         "99999999M, PT99999999M",
         "0H, PT0S"
     })
-    void isRead(String text, Duration duration) {
+    void parsesValidTimeout(String text, Duration duration) {
         assertThat(GrpcTimeout.nanos(text)).isEqualTo(duration.toNanos());
     }
 
@@ -31,7 +31,7 @@ final class GrpcTimeoutTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "S", "5", "5s", "-5S", "123456789S", "1.5S", " 5S"})
-    void isRefused(String text) {
+    void rejectsMalformedTimeout(String text) {
         assertThatThrownBy(() -> GrpcTimeout.nanos(text)).hasMessage("malformed grpc-timeout: \"" + text + "\"");
     }
 }

@@ -19,7 +19,7 @@ final class LargePiecesTest {
     private final LargePieces pieces = new LargePieces(64 << 20, Tuning.of((name, usual) -> usual));
 
     @Test
-    void isUsedAgain() {
+    void reusesReturnedChunk() {
         Set<Long> first = lendAndRelease(10);
         assertThat(lendAndRelease(10)).isEqualTo(first);
         assertThat(allocator.metric().usedDirectMemory()).isZero();

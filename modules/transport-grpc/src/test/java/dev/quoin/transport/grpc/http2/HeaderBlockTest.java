@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HeaderBlockTest {
     @ParameterizedTest
     @ValueSource(ints = {200, 204, 206, 304, 400, 404, 405, 415, 500})
-    void everyStatusIsUnderstood(int status) throws Exception {
+    void encodesEveryStatus(int status) throws Exception {
         byte[] block =
                 new HeaderBlock().status(status).contentType("application/grpc").build();
         Http2Headers headers = new DefaultHttp2HeadersDecoder().decodeHeaders(1, Unpooled.wrappedBuffer(block));
@@ -22,7 +22,7 @@ final class HeaderBlockTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 126, 127, 128, 254, 255, 256, 5000})
-    void valuesOfEveryLengthAreUnderstood(int length) throws Exception {
+    void encodesValuesOfEveryLength(int length) throws Exception {
         byte[] block =
                 new HeaderBlock().field("grpc-message", "x".repeat(length)).build();
         Http2Headers headers = new DefaultHttp2HeadersDecoder().decodeHeaders(1, Unpooled.wrappedBuffer(block));
