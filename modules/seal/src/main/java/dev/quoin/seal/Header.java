@@ -31,6 +31,7 @@ record Header(String keyId, String owner, byte[] wrapped) {
     }
 
     /** Returns the checksum of the bytes before the buffer's position. */
+    @SuppressWarnings("ByteBufferBackingArray") // callers allocate the buffer or wrap a whole array
     private static int checksum(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), 0, bytes.position());

@@ -36,7 +36,7 @@ class SealedFileTest {
     private record Content(byte[] bytes) implements DiskFile {
         @Override
         public int read(ByteBuffer target, long position) {
-            int length = (int) Math.clamp(bytes.length - position, 0, target.remaining());
+            int length = Math.clamp(bytes.length - position, 0, target.remaining());
             target.put(bytes, (int) Math.min(position, bytes.length), length);
             return length;
         }

@@ -10,6 +10,7 @@ import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ class LmdbMaxSizeTest {
     }
 
     private static byte[] key(long index, int number) {
-        return ("record-" + index + "-" + number).getBytes();
+        return ("record-" + index + "-" + number).getBytes(StandardCharsets.UTF_8);
     }
 
     private static int count(StorageBackend backend) {

@@ -302,7 +302,7 @@ final class PageSpace implements AutoCloseable {
     private synchronized void cutOff() {
         int last = free.previousClearBit((int) end - 1);
         if (last + 1 < end) {
-            end = last + 1;
+            end = last + 1L;
             free.clear((int) end, free.length());
             file.truncate(end);
         }

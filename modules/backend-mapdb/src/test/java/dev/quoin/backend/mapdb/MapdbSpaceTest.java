@@ -8,6 +8,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,6 @@ class MapdbSpaceTest {
     }
 
     private static byte[] key(int number) {
-        return "%010d".formatted(number).getBytes();
+        return "%010d".formatted(number).getBytes(StandardCharsets.UTF_8);
     }
 }

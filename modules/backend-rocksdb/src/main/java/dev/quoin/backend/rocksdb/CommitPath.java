@@ -42,7 +42,8 @@ final class CommitPath {
             life.applied(index);
             snapshots.retire();
             life.commits().since(start);
-            committed = committed + batch.getDataSize();
+            long total = committed + batch.getDataSize(); // No race: only the writer thread updates it.
+            committed = total;
         } catch (RocksDBException e) {
             throw store.error(e);
         }

@@ -39,6 +39,7 @@ final class DirectScan {
     /** Pool of reusable cells. It grows to the peak number of concurrent scans. */
     private static final Queue<MemorySegment> CELLS = new ConcurrentLinkedQueue<>();
 
+    @SuppressWarnings("restricted") // values are read at the addresses that RocksDB returns
     private static final MemorySegment MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
     /** Static rather than per instance, because the JIT compiler inlines only constant method handles. */
     private static final @Nullable Functions FUNCTIONS = Functions.find();
@@ -79,6 +80,7 @@ final class DirectScan {
             return FunctionDescriptor.of(JAVA_LONG, arguments);
         }
 
+        @SuppressWarnings("restricted") // binds to the native library
         private static MethodHandle handle(
                 MemorySegment symbol, FunctionDescriptor descriptor, Linker.Option... options) {
             return Linker.nativeLinker().downcallHandle(symbol, descriptor, options);

@@ -48,6 +48,7 @@ final class NativeLibrary {
      * Returns the reason for a load failure. RocksDB reports only its last attempt, which uses the jar. The link error
      * of a pre-extracted library is more informative.
      */
+    @SuppressWarnings("restricted") // loads the library to get its link error
     private static String why(Throwable thrown) {
         for (String folder : System.getProperty("java.library.path", "").split(File.pathSeparator, -1)) {
             Path library = Path.of(folder, Environment.getJniLibraryFileName("rocksdb"));

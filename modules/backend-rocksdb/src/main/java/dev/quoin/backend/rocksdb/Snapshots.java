@@ -25,6 +25,7 @@ final class Snapshots {
     /** A reference-counted snapshot with its read options. Being the current snapshot counts as one reference. */
     final class Shared {
         // This store never deletes ranges, so cursors can skip the check for range tombstones.
+        @SuppressWarnings("deprecation") // the option has no replacement
         final ReadOptions options = new ReadOptions().setIgnoreRangeDeletions(true);
         private final @Nullable Snapshot snapshot;
         private int users = 1;

@@ -93,6 +93,7 @@ public final class AlternatingMark {
         channel.force(false);
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // callers pass a buffer from ByteBuffer.allocate
     private static int crc(ByteBuffer buffer) {
         CRC32C crc = new CRC32C();
         crc.update(buffer.array(), 0, CHECKED);

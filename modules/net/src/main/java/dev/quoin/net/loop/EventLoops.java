@@ -17,7 +17,6 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class EventLoops implements AutoCloseable {
     private final boolean epoll;
     private final MultiThreadIoEventLoopGroup group;
-    private final Map<EventLoop, LoopQueue> queues = new IdentityHashMap<>();
+    private final IdentityHashMap<EventLoop, LoopQueue> queues = new IdentityHashMap<>();
 
     /**
      * Creates the event loops. Each thread starts with its loop's first task.

@@ -8,24 +8,24 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the fallback to Java's TLS after a handshake that may have failed on an unsupported key type. */
 class OtherEndsTest {
-    private static final SSLException UNTAKEN = new SSLException("PEER_DID_NOT_RETURN_A_CERTIFICATE");
     private static final String END = "10.0.0.1";
 
+    private final SSLException noCertificate = new SSLException("PEER_DID_NOT_RETURN_A_CERTIFICATE");
     private final OtherEnds ends = new OtherEnds();
 
     @Test
     void fallsBackToJavaTlsForNextHandshake() {
         assertThat(ends.needJava(END)).isFalse();
-        ends.failed(END, false, UNTAKEN);
+        ends.failed(END, false, noCertificate);
         assertThat(ends.needJava(END)).isTrue();
         assertThat(ends.needJava("10.0.0.2")).isFalse();
     }
 
     @Test
     void keepsJavaTlsForPeerWithUnsupportedKey() {
-        ends.failed(END, false, UNTAKEN);
+        ends.failed(END, false, noCertificate);
         ends.succeeded(END, false);
-        ends.failed(END, true, UNTAKEN);
+        ends.failed(END, true, noCertificate);
         assertThat(ends.needJava(END)).isTrue();
     }
 
@@ -41,7 +41,7 @@ class OtherEndsTest {
     @Test
     void evictsOldestEntryFirst() {
         for (int end = 0; end <= 1024; end++) {
-            ends.failed(end, false, UNTAKEN);
+            ends.failed(end, false, noCertificate);
         }
         assertThat(ends.needJava(0)).isFalse();
         assertThat(ends.needJava(1024)).isTrue();

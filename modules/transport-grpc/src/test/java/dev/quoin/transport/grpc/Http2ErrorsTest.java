@@ -36,7 +36,7 @@ final class Http2ErrorsTest extends RawTest {
     private static final int ENHANCE_YOUR_CALM = 11;
 
     /** A protocol violation by a client. */
-    private interface Mistake {
+    interface Mistake {
         void make(RawConnection connection) throws Exception;
     }
 

@@ -29,6 +29,7 @@ final class Messages {
         }
 
         @Override
+        @SuppressWarnings("ByteBufferBackingArray") // parse wraps a whole array
         public InputStream stream(ByteBuffer message) {
             return new ByteArrayInputStream(message.array());
         }
@@ -47,6 +48,7 @@ final class Messages {
     }
 
     /** A response that grpc-java can drain directly into the connection's buffers. */
+    @SuppressWarnings("InputStreamSlowMultibyteRead") // grpc-java uses drainTo instead of read
     private static final class Parts extends InputStream implements Drainable, KnownLength {
         private final List<ByteBuffer> parts;
 

@@ -65,6 +65,7 @@ record AddressNames(Path hosts, String nameServers) {
     }
 
     private List<String> inDns(InetAddress address) {
+        @SuppressWarnings("JdkObsolete") // JNDI requires a Hashtable
         Hashtable<String, String> environment = new Hashtable<>();
         environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
         environment.put("com.sun.jndi.dns.timeout.initial", TIMEOUT);

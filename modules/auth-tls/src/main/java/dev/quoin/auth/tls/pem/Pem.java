@@ -39,7 +39,7 @@ final class Pem {
                         .decode(HEADERS.matcher(body).replaceFirst("").replaceAll("\\s", ""));
                 blocks.add(new Block(matcher.group(1), encrypted, bytes));
             } catch (IllegalArgumentException e) {
-                continue;
+                // As in Go, skip a block with invalid base64.
             }
         }
         return blocks;

@@ -38,6 +38,7 @@ public final class Lmdb {
     private final MethodHandle del;
     private final MethodHandle strerror;
 
+    @SuppressWarnings("restricted") // binds to the native library
     Lmdb(Path library) {
         SymbolLookup symbols = SymbolLookup.libraryLookup(library, Arena.global());
         envCreate = function(symbols, "mdb_env_create", JAVA_INT, ADDRESS);
@@ -58,12 +59,14 @@ public final class Lmdb {
         strerror = function(symbols, "mdb_strerror", ADDRESS, JAVA_INT);
     }
 
+    @SuppressWarnings("restricted") // binds to the native library
     private static MethodHandle function(
             SymbolLookup symbols, String name, MemoryLayout result, MemoryLayout... arguments) {
         return Linker.nativeLinker()
                 .downcallHandle(symbols.findOrThrow(name), FunctionDescriptor.of(result, arguments));
     }
 
+    @SuppressWarnings("restricted") // binds to the native library
     private static MethodHandle procedure(SymbolLookup symbols, String name, MemoryLayout... arguments) {
         return Linker.nativeLinker().downcallHandle(symbols.findOrThrow(name), FunctionDescriptor.ofVoid(arguments));
     }
@@ -179,6 +182,7 @@ public final class Lmdb {
         }
     }
 
+    @SuppressWarnings("restricted") // binds to the native library
     String message(int code) {
         try {
             MemorySegment text = (MemorySegment) strerror.invokeExact(code);

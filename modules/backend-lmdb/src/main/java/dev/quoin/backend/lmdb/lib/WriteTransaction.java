@@ -36,6 +36,7 @@ public final class WriteTransaction implements AutoCloseable {
         return out.get(ValueLayout.JAVA_INT, 0);
     }
 
+    @SuppressWarnings("restricted") // LMDB has reserved exactly value.length bytes
     public void put(int database, byte[] putKey, byte[] value) {
         setKey(putKey);
         valueDescriptor.set(ValueLayout.JAVA_LONG, 0, value.length);

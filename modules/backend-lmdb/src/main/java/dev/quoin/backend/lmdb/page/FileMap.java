@@ -48,6 +48,7 @@ public final class FileMap {
         }
     }
 
+    @SuppressWarnings("restricted") // binds to the C library
     private static MethodHandle function(String name, FunctionDescriptor descriptor) {
         return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), descriptor);
     }
@@ -56,6 +57,7 @@ public final class FileMap {
      * Maps an open file read-only. The mapping is released only when it becomes unreachable, so a late reader cannot
      * access unmapped memory.
      */
+    @SuppressWarnings("restricted") // mmap has mapped exactly this range
     public static MemorySegment of(Path file, int descriptor, long bytes) {
         try {
             long address = (long) MMAP.invokeExact(0L, bytes, PROT_READ, MAP_SHARED, descriptor, 0L);

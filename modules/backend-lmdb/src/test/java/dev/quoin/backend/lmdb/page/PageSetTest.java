@@ -18,7 +18,7 @@ class PageSetTest {
         others.add(70_000);
         others.add(FAR - 1);
         assertThat(pages.contains(FAR)).isTrue();
-        assertThat(pages.contains((int) FAR)).isFalse();
+        assertThat(pages.contains(FAR & 0xFFFF_FFFFL)).isFalse();
         List<Long> left = new ArrayList<>();
         pages.forEachNotIn(others, left::add);
         assertThat(left).containsExactly(3L, 1L << 31, FAR);

@@ -151,6 +151,7 @@ final class CallOpener implements StreamOpener {
     }
 
     /** Returns true for {@code application/grpc}, optionally followed by a format ({@code +proto}) or parameters. */
+    @SuppressWarnings("UndefinedEquals") // only a fast path; other CharSequence types are compared below
     private static boolean isGrpc(RequestHeaders headers) {
         CharSequence contentType = headers.value(CONTENT_TYPE);
         // Fast path for the usual spelling, which is compared a machine word at a time.

@@ -61,7 +61,7 @@ final class LargePieces implements AutoCloseable {
      * @param mostBytes the limit on the total memory of large responses
      */
     LargePieces(long mostBytes, Tuning tuning) {
-        most = (int) Math.clamp(mostBytes / SIZE, 2, Integer.MAX_VALUE);
+        most = Math.clamp(mostBytes / SIZE, 2, Integer.MAX_VALUE);
         mostKept = Math.min(tuning.keptPieces(), most / 2);
     }
 

@@ -24,6 +24,7 @@ final class MethodTable {
         }
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // every key is an AsciiString
     @Nullable
     ApiMethod find(CharSequence path) {
         return methods.get(path instanceof AsciiString ? path : AsciiString.of(path));

@@ -31,8 +31,7 @@ final class Inbox {
         }
     }
 
-    @Nullable
-    byte[] poll() {
+    byte @Nullable [] poll() {
         byte[] next = requests.poll();
         if (next != null) {
             bytes -= next.length;

@@ -49,7 +49,7 @@ final class Inlets {
         private final LongAdder bytes;
         private boolean superseded;
 
-        Inlet(Key key, Channel stream) {
+        private Inlet(Key key, Channel stream) {
             this.key = key;
             this.stream = stream;
             this.bytes = figures.received(key.from);

@@ -90,7 +90,10 @@ public final class PeerProtocol implements ConnectionProtocol, Refusals {
                 failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof Http2Exception http2) {
             notAPeer(channel, "not a peer connection: HTTP/2 " + http2.error());
-        } else if (TlsFailure.reason(failure) instanceof String reason) {
+            return;
+        }
+        String reason = TlsFailure.reason(failure);
+        if (reason != null) {
             notAPeer(channel, "not a peer connection: " + reason);
         }
     }

@@ -85,7 +85,7 @@ public final class SnapshotIntake implements AutoCloseable {
     }
 
     /** One inbound snapshot. Its methods other than {@code run} are called on the channel's event loop. */
-    public final class Transfer implements Runnable {
+    public static final class Transfer implements Runnable {
         private final Channel stream;
         private final Opener opener;
         private final Ending ending;
