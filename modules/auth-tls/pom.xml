@@ -13,7 +13,7 @@
 
   <artifactId>quoin-auth-tls</artifactId>
   <name>Quoin: auth-tls</name>
-  <description>TLS certificates for clients and peers, with automatic reloading and certificate-based identities.</description>
+  <description>Reloadable TLS certificates for clients and peers, and certificate-based identities.</description>
 
   <dependencies>
     <dependency>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-net</artifactId>
   <name>Quoin: net</name>
-  <description>The listener that several protocols share: sockets, event loops, TLS, and protocol detection.</description>
+  <description>The listener that protocols share: sockets, event loops, TLS and protocol detection.</description>
 
   <dependencies>
     <dependency>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-transport-grpcjava</artifactId>
   <name>Quoin: transport-grpcjava</name>
-  <description>The client API on the grpc-java server. An optional plugin that is not part of the distribution.</description>
+  <description>The client API on the grpc-java server. An optional plugin, not in the distribution.</description>
 
   <dependencies>
     <dependency>

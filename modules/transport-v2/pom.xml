@@ -13,7 +13,7 @@
 
   <artifactId>quoin-transport-v2</artifactId>
   <name>Quoin: transport-v2</name>
-  <description>The etcd v2 API on top of v3 keys. An optional plugin that is not part of the distribution.</description>
+  <description>The etcd v2 API on top of v3 keys. An optional plugin, not in the distribution.</description>
 
   <dependencies>
     <dependency>

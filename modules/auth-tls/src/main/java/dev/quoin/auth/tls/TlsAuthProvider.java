@@ -35,7 +35,7 @@ public final class TlsAuthProvider implements AuthProvider {
 
     @Override
     public String description() {
-        return "TLS with certificate files that are reloaded when they change. A certificate's common name is the user name.";
+        return "TLS with automatically reloaded certificate files. A certificate's common name is the user name.";
     }
 
     @Override

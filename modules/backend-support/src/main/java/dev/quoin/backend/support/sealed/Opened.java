@@ -29,7 +29,7 @@ record Opened(StoreKeys keys, State state, Freed freed) {
             if (keys == null && roots == null && inner.appliedIndex() == 0) {
                 if (!sealing.isOn()) {
                     throw StorageErrors.corrupt(
-                            directory, "the encrypted store is only partly initialized and has no key: start with encryption enabled");
+                            directory, "the partly created encrypted store has no key: start with encryption enabled");
                 }
                 Opened fresh =
                         new Opened(StoreKeys.of(sealing.create(owner)), State.FIRST.arrange(tables), new Freed());
