@@ -7,33 +7,33 @@
   <groupId>com.example</groupId>
   <artifactId>quoin-tokens</artifactId>
   <version>1.0.0</version>
-  <description>Users by the tokens in a file.</description>
+  <description>Authenticates users by the tokens in a file.</description>
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <quoin.version>0.1.0-SNAPSHOT</quoin.version>
-    <!-- What the flag plugin-dir names is the folder above: each plugin has a folder there, with all that it needs. -->
+    <!-- Pass the parent directory as plugin-dir. Each plugin has a subdirectory there with its dependencies. -->
     <plugin.folder>${project.build.directory}/plugins/tokens</plugin.folder>
   </properties>
 
   <dependencies>
     <dependency>
-      <!-- the contracts; the node has them already -->
+      <!-- The plugin API, which the node provides at run time. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-api</artifactId>
       <version>${quoin.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- the conformance kits, and nodes for them to start -->
+      <!-- The conformance kits and the embedded nodes that they start. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-junit</artifactId>
       <version>${quoin.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- the tests' log -->
+      <!-- Logging for tests. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
       <version>2.0.20</version>

@@ -1,4 +1,4 @@
-// The same project for Gradle: pom.xml is Maven's.
+// The Gradle equivalent of pom.xml.
 plugins { `java-library` }
 
 repositories {
@@ -22,7 +22,7 @@ tasks.test {
     jvmArgs("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow")
 }
 
-// A folder for --plugin-dir.
+// Assembles a directory for --plugin-dir.
 tasks.register<Sync>("plugin") {
     from(tasks.jar, configurations.runtimeClasspath)
     into(layout.buildDirectory.dir("plugins/memory"))

@@ -7,7 +7,7 @@
   <groupId>com.example</groupId>
   <artifactId>testing-with-quoin</artifactId>
   <version>1.0.0</version>
-  <description>Tests of a program that uses etcd, without an etcd and without containers.</description>
+  <description>Tests of a program that uses etcd, without an etcd server or containers.</description>
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
@@ -17,7 +17,7 @@
 
   <dependencies>
     <dependency>
-      <!-- First, because Maven takes the libraries that both have from the first. -->
+      <!-- Listed first, because Maven resolves shared libraries to the first dependency's versions. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-junit</artifactId>
       <version>${quoin.version}</version>

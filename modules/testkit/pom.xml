@@ -30,7 +30,7 @@
       <scope>compile</scope>
     </dependency>
     <dependency>
-      <!-- Gradle wants it on the path of the tests, in the version of the rest. -->
+      <!-- Gradle needs this on the test path, in the same version as the rest of JUnit. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <scope>runtime</scope>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-tests-metamorphic</artifactId>
   <name>Quoin: tests: metamorphic</name>
-  <description>One seeded stream of requests through the core on every backend and through a plain model: the same answers.</description>
+  <description>Compares the core on every backend with a reference model, using seeded request streams.</description>
 
   <dependencies>
     <dependency>

@@ -39,7 +39,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <!-- what matters is in the trace -->
+      <!-- The trace replaces log output. -->
       <scope>runtime</scope>
     </dependency>
   </dependencies>

@@ -8,7 +8,7 @@
   <artifactId>greeting</artifactId>
   <version>1.0</version>
 
-  <!-- The test passes quoin.version, and with quoin.repository a folder; what is published needs no repository here. -->
+  <!-- The test passes quoin.version and a directory in quoin.repository. Released artifacts need no repository. -->
   <repositories>
     <repository>
       <id>quoin</id>
@@ -47,7 +47,7 @@
 
   <build>
     <plugins>
-      <!-- Older ones, which some systems take by default, know neither Java 25 nor JUnit 5. -->
+      <!-- Some systems default to older plugin versions, which support neither Java 25 nor JUnit 5. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

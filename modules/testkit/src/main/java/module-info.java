@@ -1,4 +1,4 @@
-/** Conformance kits, the simulator and fault injection: what a plugin author tests against. */
+/** Conformance kits, the simulator and fault injection for plugin authors. */
 module dev.quoin.testkit {
     requires java.compiler;
     requires java.management;

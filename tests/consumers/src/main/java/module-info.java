@@ -1,4 +1,4 @@
-/** A plugin as somebody outside of this repository writes it. */
+/** A plugin written as a third party would write it. */
 module com.example.greeting {
     requires dev.quoin.api;
 

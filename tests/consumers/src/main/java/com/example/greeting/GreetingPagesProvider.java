@@ -10,11 +10,11 @@ import dev.quoin.api.transport.Pages;
 import dev.quoin.api.transport.PagesProvider;
 import java.util.function.Consumer;
 
-/** Adds one page, which greets. */
+/** Serves a page with a greeting. */
 public final class GreetingPagesProvider implements PagesProvider {
     static final String PATH = "/greeting";
 
-    /** For the service loader. */
+    /** Constructor for the service loader. */
     public GreetingPagesProvider() {}
 
     @Override

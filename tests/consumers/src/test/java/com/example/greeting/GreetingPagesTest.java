@@ -3,7 +3,7 @@ package com.example.greeting;
 import dev.quoin.api.transport.PagesProvider;
 import dev.quoin.testkit.transport.PagesConformance;
 
-/** The published kit on the plugin. */
+/** Runs the published conformance kit on the plugin. */
 final class GreetingPagesTest extends PagesConformance {
     @Override
     protected PagesProvider provider() {

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/** All that is checked while a cluster runs, fed by what members do. */
+/** Runs all safety checks on a running cluster, using the events that its members report. */
 final class Checks implements Violations {
-    /** The state is compared at every so many indexes, where a member's batch ends there. */
+    /** States are compared at multiples of this index, if a member's apply batch ends there. */
     private static final long STATE_EVERY = 4;
 
     private final Simulation simulation;
@@ -41,7 +41,7 @@ final class Checks implements Violations {
         ledger.onRequest(this::firstApplied);
     }
 
-    /** Told of each accepted membership change once. */
+    /** Sets the listener that is called once for each accepted membership change. */
     void onChange(BiConsumer<MemberChange, Long> listener) {
         onChange = listener;
     }
@@ -64,7 +64,7 @@ final class Checks implements Violations {
                         + ledger.store().revision() + ": " + oneLine(request));
     }
 
-    /** Checks that a member that has applied its whole log counts quorums by the configuration in its store. */
+    /** Checks that a member that has applied its whole log uses the configuration in its store for quorums. */
     void configuration(ClusterMember member) {
         ConsensusStatus status = member.running().status();
         if (status.appliedIndex() == status.lastIndex()) {
@@ -96,7 +96,7 @@ final class Checks implements Violations {
         return text.replaceAll("\\s+", " ").trim();
     }
 
-    /** Watches one member's state machine in one life of its process. */
+    /** Observes the state machine of one member for the lifetime of one process. */
     final class Member implements ObservedMachine.Observer {
         private final ClusterMember member;
 

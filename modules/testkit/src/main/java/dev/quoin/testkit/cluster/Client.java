@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Somebody who uses the cluster: one thing after the other, on one member for a while, with pauses. */
+/** A simulated client. It runs one operation at a time, with pauses, and stays with one member for a while. */
 abstract class Client {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
@@ -24,14 +24,14 @@ abstract class Client {
         this.random = world.simulation.random(name);
     }
 
-    /** Does the next thing, which ends with {@link #rest}. */
+    /** Starts the next operation, which must call {@link #rest} when it finishes. */
     abstract void next();
 
     void start() {
         rest();
     }
 
-    /** Stops: begins no further operation. */
+    /** Stops the client from starting further operations. */
     void stop() {
         stopped = true;
     }
@@ -54,7 +54,7 @@ abstract class Client {
         });
     }
 
-    /** Chooses the member to ask; mostly the one that it asked before. */
+    /** Chooses the member for the next request, usually the previous one. */
     final @Nullable ClusterMember member() {
         ClusterMember before = favourite;
         if (before == null || !before.isReady() || random.nextInt(8) == 0) {
@@ -67,7 +67,9 @@ abstract class Client {
         favourite = null;
     }
 
-    /** Asks, and goes on once there is an answer or the time is up; an answer that comes later still counts as one. */
+    /**
+     * Sends a request and continues after the response or a timeout. A late response is still passed to the callback.
+     */
     final void ask(ClusterMember member, EtcdMethods method, Message request, Consumer<Reply> answer) {
         world.trace.add(name, () -> "to " + member.name() + ": " + method + " " + Checks.oneLine(request));
         boolean[] over = new boolean[1];

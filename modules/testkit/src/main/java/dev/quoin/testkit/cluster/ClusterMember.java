@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A member under simulation: a machine, and one process after the other on it. */
+/** A simulated member: a machine that runs one process at a time. */
 final class ClusterMember {
-    /** The role of the event loop that handles the calls of clients. */
+    /** The role of the event loop that handles client calls. */
     static final String LOOP = "client-loop";
 
     private static final int LOOP_INBOX = 1 << 14;
@@ -30,12 +30,12 @@ final class ClusterMember {
     private boolean retired;
     private boolean paused;
 
-    /** Puts a process together. */
+    /** Assembles a new process. */
     interface Opener {
         RunningMember open(MemberSite site);
     }
 
-    /** The part of a member that ends with the process. */
+    /** The state of a member that is lost when its process exits. */
     private static final class Process {
         final RunningMember member;
         final Agent loop;
@@ -76,7 +76,7 @@ final class ClusterMember {
         return now != null && now.ready && isRunning();
     }
 
-    /** Returns true when the member has left the cluster for good. */
+    /** Returns true if the member has permanently left the cluster. */
     boolean isRetired() {
         return retired;
     }
@@ -85,7 +85,7 @@ final class ClusterMember {
         return paused;
     }
 
-    /** The running process. */
+    /** Returns the running process. */
     RunningMember running() {
         Process now = process;
         if (now == null) {
@@ -105,7 +105,7 @@ final class ClusterMember {
 
     void start() {
         if (process != null) {
-            // It has ended by itself.
+            // The previous process exited on its own.
             kill();
         }
         RunningMember member = opener.open(site);
@@ -115,7 +115,7 @@ final class ClusterMember {
         member.start();
     }
 
-    /** Ends the process in order. */
+    /** Shuts the process down gracefully. */
     void stop() {
         resume();
         RunningMember member = running();
@@ -124,21 +124,21 @@ final class ClusterMember {
         gone();
     }
 
-    /** Kills the process. What the storage engine had not made durable may be gone with it, as its contract says. */
+    /** Kills the process. As the storage contract allows, writes that are not yet durable may be lost. */
     void kill() {
         site.host().kill();
         site.medium().crash(random);
         gone();
     }
 
-    /** The power of the machine goes. */
+    /** Simulates a power loss. */
     void crash() {
         site.host().crash();
         site.medium().crash(random);
         gone();
     }
 
-    /** The member has left the cluster: its machine goes. */
+    /** Shuts the machine down permanently, after the member has left the cluster. */
     void retire() {
         retired = true;
         if (process != null) {
@@ -168,12 +168,15 @@ final class ClusterMember {
         }
     }
 
-    /** The last state seen of this process. A serializable read of it must never fall behind. */
+    /**
+     * Returns the highest revision that clients have seen from this process. A serializable read must never return a
+     * lower one.
+     */
     long seenRevision() {
         return process == null ? 1 : process.seenRevision;
     }
 
-    /** A client saw a revision in an answer of this process. */
+    /** Records that a client saw a revision in a response from the given process. */
     void saw(Object of, long revision) {
         Process now = process;
         if (now != null && now == of) {
@@ -181,7 +184,7 @@ final class ClusterMember {
         }
     }
 
-    /** Tells processes apart. */
+    /** Returns an object that identifies the current process, or null if there is none. */
     @Nullable
     Object processKey() {
         return process;
@@ -206,7 +209,7 @@ final class ClusterMember {
         execute(to, () -> unary.handler().handle(call, ByteBuffer.wrap(bytes)));
     }
 
-    /** Opens a stream; null where nothing runs. */
+    /** Opens a stream. Returns null if no process is running. */
     @Nullable
     SimCall stream(EtcdMethods method, Consumer<byte[]> messages, Consumer<Reply> end) {
         Process to = process;
@@ -234,7 +237,7 @@ final class ClusterMember {
     }
 
     private static void execute(Process process, Runnable task) {
-        // Refused by a process that has ended, or that has more to do than it takes: then the client's time runs out.
+        // If the process has exited or its inbox is full, the task is dropped and the client times out.
         process.loop.offer(task);
     }
 }

@@ -17,9 +17,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a seed, in one thread and in virtual time. The run founds a cluster and lets clients use it while faults
- * happen, as its {@link Scenario} directs. Then it mends everything, and waits until all members agree, all watches are
- * complete and all leases have ended. The same seed gives the same run.
+ * A simulation of one seed, in one thread and in virtual time. The run bootstraps a cluster and lets clients use it
+ * while it injects the faults of its {@link Scenario}. It then removes all faults, and waits until all members agree,
+ * all watches are complete and all leases have ended. The same seed produces the same run.
  */
 public final class ClusterRun {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -50,7 +50,7 @@ public final class ClusterRun {
     /**
      * Runs a seed.
      *
-     * @param traceLines how much of the trace is kept, 0 for none
+     * @param traceLines the number of trace lines to keep, or 0 for none
      */
     public static SeedResult run(long seed, MemberFactory factory, int traceLines) {
         ClusterRun run = new ClusterRun(seed, factory, traceLines);
@@ -231,7 +231,7 @@ public final class ClusterRun {
         if (!members.stream().allMatch(ClusterMember::isReady)) {
             return false;
         }
-        // An engine may leave indexes out, so the last one in a log need not be one that was applied anywhere.
+        // An engine may skip indexes, so the last index of a log may not have been applied by any member.
         long last = members.getFirst().running().status().lastIndex();
         return last >= world.checks.ledger.lastIndex()
                 && members.stream()
@@ -239,7 +239,7 @@ public final class ClusterRun {
                         .allMatch(status -> status.appliedIndex() == last && status.lastIndex() == last);
     }
 
-    /** Every member shows the same: what the log says. */
+    /** Checks that every member serves the state that results from the log. */
     private void compare() {
         RangeRequest everything = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFrom(new byte[1]))
@@ -261,11 +261,11 @@ public final class ClusterRun {
                 world.checks.states.state(member.name(), world.checks.ledger.lastIndex(), digest);
             }
         }
-        // A violation shows when time goes on.
+        // A recorded violation is thrown only at the next step of the simulation.
         world.simulation.runFor(Duration.ofMillis(1));
     }
 
-    /** A learner serves serializable reads only, as with etcd. */
+    /** Runs the checks that apply only to voters. As in etcd, a learner serves only serializable reads. */
     private void compareAsVoter(ClusterMember member, long began, RangeRequest everything) {
         RangeResponse response =
                 answer(member, EtcdMethods.KV_RANGE, everything).as(RangeResponse.parser());

@@ -21,7 +21,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Puts, deletes, compares and sets, reads, compacts and asks for hashes, over few keys, so that clients meet. */
+/**
+ * A client that sends puts, deletes, transactions, reads, compactions and hash requests. It uses few keys, so that
+ * clients conflict.
+ */
 final class KeyClient extends Client {
     static final int KEYS = 12;
 
@@ -210,7 +213,7 @@ final class KeyClient extends Client {
         ask(member, EtcdMethods.KV_COMPACT, request, reply -> {});
     }
 
-    /** Mostly of a revision that others ask for too. */
+    /** Requests a hash, usually at a revision that other clients also request. */
     private void hash(ClusterMember member) {
         long current = world.checks.ledger.store().revision();
         HashKVRequest request = HashKVRequest.newBuilder()

@@ -3,11 +3,11 @@ package dev.quoin.testkit.cluster;
 import java.net.URI;
 
 /**
- * A member as those who configure a cluster know it.
+ * A member as it appears in a cluster's configuration.
  *
- * @param id its id, 0 where that follows from the others
- * @param name its name
- * @param url where other members reach it
+ * @param id the member ID, or 0 if it is derived from the initial cluster
+ * @param name the member name
+ * @param url the peer URL
  */
 public record KnownPeer(long id, String name, URI url) {
     static KnownPeer named(String name) {

@@ -13,7 +13,8 @@ import dev.quoin.testkit.history.LeaseHistory;
 import java.time.Duration;
 
 /**
- * Holds one lease after the other: hangs keys on it, keeps it alive for a while, then lets it end or asks for its end.
+ * A client that holds one lease at a time. It attaches keys to the lease, renews it for a while, and then revokes it or
+ * lets it expire.
  */
 class LeaseClient extends Client {
     private static final int MOST_SECONDS = 3;
@@ -97,7 +98,7 @@ class LeaseClient extends Client {
         });
     }
 
-    /** Renews a lease over a stream of its own each time, because only the truth of the answer is of interest. */
+    /** Renews a lease. Each renewal uses a new stream, because only the correctness of the response is checked. */
     final void renew(ClusterMember member, long id) {
         long askedAt = world.simulation.now();
         boolean[] over = new boolean[1];

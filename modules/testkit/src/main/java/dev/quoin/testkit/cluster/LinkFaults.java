@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/** Lets links between members fail, each for a while. */
+/** Injects temporary faults into the links between members. */
 final class LinkFaults {
     private final World world;
     private final RandomGenerator random;
@@ -75,7 +75,7 @@ final class LinkFaults {
         world.later(random, 1500, this::usualDelay);
     }
 
-    /** Nothing fails any more. */
+    /** Removes all link faults. */
     void mendAll() {
         world.network.heal();
         usualDelay();

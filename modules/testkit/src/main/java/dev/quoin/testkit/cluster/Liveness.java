@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Checks that the healthy voters serve while a fault lasts. Runs the simulation until they do. */
+/** Checks that the healthy voters serve requests while a fault persists. Runs the simulation until they do. */
 final class Liveness {
     private static final ByteString KEY = ByteString.copyFromUtf8("probe");
     private static final long FIRST_LEASE = 1_000_000;

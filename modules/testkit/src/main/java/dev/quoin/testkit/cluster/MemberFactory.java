@@ -6,12 +6,14 @@ import dev.quoin.api.storage.Table;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Puts members together from the parts under test. Without state of its own: any number of clusters may use one. */
+/**
+ * Assembles members from the components under test. A factory is stateless, so any number of clusters may share one.
+ */
 public interface MemberFactory {
-    /** The identity of one of those with whom a cluster begins. */
+    /** Returns the identity of one of the cluster's initial members. */
     MemberIdentity founder(List<KnownPeer> founders, String name);
 
-    /** The tables that are the same on all members that have applied the same, whatever else they have done. */
+    /** Returns the tables that are identical on all members that have applied the same entries. */
     List<Table> replicatedTables();
 
     /** Returns true if the agents with this role apply committed entries. */
@@ -28,10 +30,10 @@ public interface MemberFactory {
     }
 
     /**
-     * Opens the parts of a new process of a member. Nothing runs yet.
+     * Opens the components of a new member process without starting them.
      *
-     * @param site the machine; the process uses its host for everything
-     * @param tap stands between the consensus engine and the state machine
+     * @param site the machine, whose host the process must use for all threads, time and I/O
+     * @param tap wraps the state machine before it is passed to the consensus engine
      */
     RunningMember open(MemberSite site, UnaryOperator<StateMachine> tap);
 }

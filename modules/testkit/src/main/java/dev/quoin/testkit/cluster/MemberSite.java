@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The machine of a member and what was configured there: what outlives a process. */
+/** The machine and configuration of a member, which survive process restarts. */
 public final class MemberSite {
-    /** Returns the folder of the consensus log on the machine's disk. */
+    /** The directory of the consensus log on the machine's disk. */
     public static final Path LOG = Path.of("/member/log");
 
     private final String name;
@@ -25,10 +25,10 @@ public final class MemberSite {
     private int lastStore = 1;
 
     /**
-     * Makes a machine that was never started.
+     * Creates a machine that has never been started.
      *
-     * @param founders the members with which the cluster begins, if this is one of them; otherwise empty
-     * @param known the other members, as a member that joins learns of them
+     * @param founders the cluster's initial members if this member is one of them, otherwise empty
+     * @param known the other members, as discovered by a joining member
      */
     MemberSite(
             String name,
@@ -52,7 +52,7 @@ public final class MemberSite {
         host.disk().settle();
     }
 
-    /** The member's name. */
+    /** Returns the member's name. */
     public String name() {
         return name;
     }
@@ -62,14 +62,14 @@ public final class MemberSite {
         return identity;
     }
 
-    /** Returns the members with which the cluster begins; empty for a member that joins. */
+    /** Returns the cluster's initial members, or an empty list for a joining member. */
     public List<KnownPeer> founders() {
         return founders;
     }
 
     /**
-     * Other members, as one who joins finds out before its first process begins; later ones begin with what is on the
-     * disk.
+     * Returns the other members that a joining member discovers before its first start. Later calls return an empty
+     * list, because a restarted process reads the members from disk.
      */
     public List<KnownPeer> takeKnown() {
         List<KnownPeer> taken = known;
@@ -82,37 +82,37 @@ public final class MemberSite {
         return Scenario.of(host.simulation().seed());
     }
 
-    /** Its surroundings. */
+    /** Returns the simulated host. */
     public SimHost host() {
         return host;
     }
 
-    /** The links to others. */
+    /** Returns the network that connects the members. */
     public SimNetwork network() {
         return network;
     }
 
-    /** The disk of storage backends that keep to the contract and to nothing more. */
+    /** Returns the medium for storage backends that guarantee no more than the storage contract requires. */
     public MemoryMedium medium() {
         return medium;
     }
 
-    /** The number of the store that a process finds; durable. */
+    /** Returns the number of the store that a new process opens. The number survives crashes. */
     public int store() {
         return store;
     }
 
-    /** Another store is found from now on. */
+    /** Selects the store that processes open from now on. */
     public void setStore(int number) {
         store = number;
     }
 
-    /** A number that no store of this machine has had. */
+    /** Allocates a store number that this machine has not used before. */
     public int newStore() {
         return ++lastStore;
     }
 
-    /** Folder of a store, by its number. */
+    /** Returns the directory of the store with the given number. */
     public static Path storeFolder(int number) {
         return Path.of("/member/store/" + number);
     }

@@ -8,7 +8,8 @@ import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import java.util.List;
 
 /**
- * Adds, promotes and removes members, and moves leadership. What becomes of it, the {@link Roster} learns from the log.
+ * A client that adds, promotes and removes members, and transfers leadership. The {@link Roster} learns the outcome
+ * from the log.
  */
 final class MembershipClient extends Client {
     private static final int MOST_VOTERS = 5;

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Lets links, machines and processes fail. Each seed has its own selection of faults: a few at a time go deeper than
- * all at once.
+ * Injects faults into links, machines and processes. Each seed selects a subset of the faults, because a few at a time
+ * reach deeper states than all at once.
  */
 final class Nemesis {
     private static final long MAX_SYNC_NANOS = 5_000_000;
@@ -28,7 +28,7 @@ final class Nemesis {
     private boolean stopped;
     private int done;
 
-    /** The faults that can happen. */
+    /** The kinds of fault. */
     private enum Fault {
         PARTITION,
         ONE_WAY,
@@ -105,7 +105,7 @@ final class Nemesis {
         }
     }
 
-    /** Mends everything, and lets nothing fail any more. */
+    /** Removes all faults and stops injecting new ones. */
     void stop() {
         stopped = true;
         world.fault("mends everything");
@@ -191,7 +191,7 @@ final class Nemesis {
         startLater(member);
     }
 
-    /** The next sync of the log fails: the member has to end, because nobody knows what is on the disk now. */
+    /** Fails the next sync of the log. The member must exit, because the content of the disk is then unknown. */
     private void failDisk(ClusterMember member) {
         if (!member.isRunning()) {
             return;
@@ -222,7 +222,7 @@ final class Nemesis {
         }
     }
 
-    /** Stops a member as the distribution does: it hands leadership over first, for which it has half a second. */
+    /** Stops a member as the server does: the member first has 500 ms to transfer leadership. */
     private void stop(ClusterMember member) {
         Object process = member.processKey();
         if (!member.isRunning()) {
@@ -231,7 +231,7 @@ final class Nemesis {
         world.fault("stops " + member.name());
         Runnable stop = () -> {
             if (member.processKey() == process && member.isRunning()) {
-                // An orderly stop writes the log to its end.
+                // A graceful shutdown flushes the log.
                 member.site().host().disk().heal();
                 member.stop();
                 startLater(member);

@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Tells what a member's state machine is made to do: of requests before they are carried out, so before anybody sees an
- * answer.
+ * Reports the calls on a member's state machine to an observer. Requests are reported before they are applied, and
+ * therefore before any client sees a response.
  */
 final class ObservedMachine implements StateMachine {
     private final StateMachine machine;
@@ -24,7 +24,7 @@ final class ObservedMachine implements StateMachine {
         this.observer = observer;
     }
 
-    /** Is told; must not throw. */
+    /** Receives the events of a state machine. Its methods must not throw. */
     interface Observer {
         void applying(List<Entry> entries);
 
@@ -32,7 +32,7 @@ final class ObservedMachine implements StateMachine {
 
         void movedOn(long index, long term);
 
-        /** All up to an index is applied now. */
+        /** Called after all entries up to the given index have been applied. */
         void applied(long index);
 
         void leader(long term, long leaderId);

@@ -34,7 +34,7 @@ enum PermanentFault {
         }
     }
 
-    /** Ends any of these faults, and leaves the member stopped. */
+    /** Removes any of these faults, and leaves the member stopped. */
     static void reset(World world, ClusterMember member) {
         world.fault("resets " + member.name());
         member.crash();

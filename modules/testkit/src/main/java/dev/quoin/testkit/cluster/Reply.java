@@ -6,11 +6,11 @@ import com.google.protobuf.Parser;
 import dev.quoin.api.transport.StatusCode;
 
 /**
- * The end of a call.
+ * The outcome of a call.
  *
- * @param code the status
- * @param text the reason of a failure, or empty
- * @param body the answer; empty when there is none
+ * @param code the status code
+ * @param text the error message, or empty
+ * @param body the response, or empty if there is none
  */
 record Reply(StatusCode code, String text, byte[] body) {
     boolean isOk() {

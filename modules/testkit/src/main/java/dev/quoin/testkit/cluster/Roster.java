@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The members of the cluster, as the first member to apply each change knows them, and the operator who acts on it. The
- * operator starts the machines of new members, and takes away those of removed ones.
+ * Tracks the cluster's membership, as seen by the first member to apply each change. It also acts as the operator, who
+ * starts the machines of new members and shuts down those of removed members.
  */
 final class Roster {
     private static final Pattern FIRST_URL = Pattern.compile("\"peerURLs\":\\[\"([^\"]+)\"");
@@ -27,7 +27,7 @@ final class Roster {
     private final long clusterId;
     private final Map<Long, Seat> seats = new TreeMap<>();
 
-    /** A place in the cluster. */
+    /** A member's address and role. */
     record Seat(KnownPeer peer, boolean learner) {}
 
     Roster(World world, long clusterId) {
@@ -51,14 +51,14 @@ final class Roster {
                 .toList();
     }
 
-    /** The members' machines; those of members that were added a moment ago may be missing. */
+    /** Returns the machines of the current members. A member that was just added may not have one yet. */
     List<ClusterMember> members() {
         return world.members.stream()
                 .filter(member -> seats.containsKey(member.id()) && !member.isRetired())
                 .toList();
     }
 
-    /** Starts and ends machines until they are those of the members. */
+    /** Starts and retires machines until they match the membership. */
     void settle() {
         for (Map.Entry<Long, Seat> seat : seats.entrySet()) {
             ensure(seat.getKey());
@@ -77,7 +77,7 @@ final class Roster {
                 }
             }
             case UPDATE -> {
-                // The simulator moves no members.
+                // The simulator never changes peer URLs.
             }
         }
     }
@@ -97,7 +97,7 @@ final class Roster {
         return new KnownPeer(change.memberId(), url.getHost(), url);
     }
 
-    /** The context is a member: encoded, or as JSON, as etcd has it. */
+    /** Returns the first peer URL in a change's context, which is a member as protobuf or as etcd's JSON. */
     private static String firstUrl(byte[] context) {
         Matcher json = FIRST_URL.matcher(new String(context, StandardCharsets.UTF_8));
         if (json.find()) {
@@ -131,7 +131,7 @@ final class Roster {
         start(member);
     }
 
-    /** Starts a member that should run and does not. */
+    /** Starts a member, unless it is running or retired. */
     void start(ClusterMember member) {
         if (!member.isRunning() && !member.isRetired()) {
             world.trace.add("op", () -> "starts " + member.name());

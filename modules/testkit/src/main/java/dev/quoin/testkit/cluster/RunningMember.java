@@ -4,30 +4,33 @@ import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.transport.ApiHandler;
 
-/** One process of a member. Where the process is killed, nothing of this is called any more. */
+/** One process of a member. After the process is killed, none of these methods is called. */
 public interface RunningMember extends AutoCloseable {
-    /** Takes part in the cluster from now on. */
+    /** Starts participating in the cluster. */
     void start();
 
-    /** Returns the methods that it offers to clients. */
+    /** Returns the client API. */
     ApiHandler api();
 
     /** Returns the status of its consensus engine. */
     ConsensusStatus status();
 
-    /** Its state as of the last applied entry; to be closed. */
+    /** Opens a view of the state as of the last applied entry. The caller must close it. */
     ReadView openState();
 
-    /** Runs a task once it can serve clients. */
+    /** Runs a task once the member can serve clients. */
     void whenReady(Runnable task);
 
-    /** Runs a task once it has learnt that it was removed from the cluster. */
+    /** Runs a task once the member has learned that it was removed from the cluster. */
     void whenRemoved(Runnable task);
 
-    /** Hands leadership over where it leads and somebody can take it; tells when that is over, if ever. */
+    /**
+     * Transfers leadership if this member is the leader and a successor is available. Runs {@code done} when finished,
+     * which may never happen.
+     */
     void handOver(Runnable done);
 
-    /** Ends it in order. */
+    /** Shuts the process down gracefully. */
     @Override
     void close();
 }

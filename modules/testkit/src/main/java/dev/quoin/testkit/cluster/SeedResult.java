@@ -4,27 +4,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of a seed.
+ * The result of running one seed.
  *
  * @param seed the seed
- * @param violation the promise that was broken, or null
- * @param fingerprint equal in two runs only when the same things happened in the same order
- * @param trace the last lines of the run's trace, when they were asked for
- * @param figures the amount of what was checked
+ * @param violation a description of the violated guarantee, or null
+ * @param fingerprint equal in two runs only if the same events occurred in the same order
+ * @param trace the last lines of the run's trace, if requested
+ * @param figures counts of the events that were checked
  */
 public record SeedResult(long seed, @Nullable String violation, long fingerprint, List<String> trace, Figures figures) {
     /**
-     * The figures of a run.
+     * The statistics of a run.
      *
-     * @param entries the entries in the log
-     * @param answers the answers that were checked
-     * @param events the events that watches got
-     * @param cancelled watches that ended because a compaction removed what they had not seen yet
-     * @param terms the terms with a leader
-     * @param snapshots the snapshots that were installed
-     * @param changes the changes of membership after the founding
-     * @param expired the leases that ended because their time was up
-     * @param faults the faults that happened
+     * @param entries the number of log entries
+     * @param answers the number of responses checked
+     * @param events the number of watch events received
+     * @param cancelled the number of watches cancelled because their next revision was compacted
+     * @param terms the number of terms with a leader
+     * @param snapshots the number of snapshots installed
+     * @param changes the number of membership changes after bootstrap
+     * @param expired the number of leases that expired
+     * @param faults the number of faults injected
      * @param virtualMillis the length of the run in virtual time, in milliseconds
      */
     public record Figures(
@@ -38,10 +38,10 @@ public record SeedResult(long seed, @Nullable String violation, long fingerprint
             long expired,
             long faults,
             long virtualMillis) {
-        /** Nothing. */
+        /** Statistics in which every count is zero. */
         public static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-        /** Both together. */
+        /** Returns the sum of these statistics and the given ones. */
         public Figures plus(Figures other) {
             return new Figures(
                     entries + other.entries,

@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A call of a simulated client, on a connection that takes no time and ends with the process at its other end. */
+/** A call of a simulated client. Its connection has no latency, and closes when the server process exits. */
 final class SimCall extends MemoryCall {
     private final Consumer<byte[]> onMessage;
     private final Consumer<Reply> onEnd;
@@ -20,10 +20,10 @@ final class SimCall extends MemoryCall {
     private boolean ended;
 
     /**
-     * A call.
+     * Creates a call.
      *
-     * @param onMessage takes each message; of a unary call there is one, which is also in the reply
-     * @param onEnd is told once how it ended
+     * @param onMessage receives each message; a unary call has one, which is also in the reply
+     * @param onEnd receives the outcome, exactly once
      */
     SimCall(String method, Executor loop, Consumer<byte[]> onMessage, Consumer<Reply> onEnd) {
         super(method, loop);
@@ -31,7 +31,7 @@ final class SimCall extends MemoryCall {
         this.onEnd = onEnd;
     }
 
-    /** The other end of a stream; on its loop. */
+    /** Sets the server's listener for a stream. Runs on the server's event loop. */
     void listener(CallListener listens) {
         listener = listens;
     }
@@ -45,7 +45,7 @@ final class SimCall extends MemoryCall {
         });
     }
 
-    /** The client goes away. */
+    /** Cancels the call, as if the client had disconnected. */
     void cancel() {
         loop().execute(() -> {
             cancelled = true;
@@ -56,7 +56,7 @@ final class SimCall extends MemoryCall {
         });
     }
 
-    /** The client stops or begins to take messages; one that is sent nevertheless still arrives. */
+    /** Turns client backpressure on or off. A message that is sent despite backpressure still arrives. */
     void setSlow(boolean on) {
         loop().execute(() -> {
             slow = on;
@@ -70,7 +70,7 @@ final class SimCall extends MemoryCall {
         return ended;
     }
 
-    /** Cheaper than what transports hand out, of which the simulator would need a great deal. */
+    /** Allocates a heap buffer. The simulator needs many buffers, and those of real transports cost more. */
     @Override
     public ByteBuffer allocate(int size) {
         return ByteBuffer.allocate(size);
@@ -117,7 +117,7 @@ final class SimCall extends MemoryCall {
 
     @Override
     public void request(int messages) {
-        // The clients of the simulator never send more than a few messages ahead.
+        // Simulated clients never send more than a few messages ahead, so they need no flow control.
     }
 
     @Override

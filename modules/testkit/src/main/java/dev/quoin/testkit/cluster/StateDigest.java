@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** A number that stands for the records of some tables. */
+/** Computes a checksum over the records of a list of tables. */
 final class StateDigest {
     private final CRC32C crc = new CRC32C();
     private final ByteBuffer lengths = ByteBuffer.allocate(2 * Integer.BYTES);

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** The last lines about a run, for people. It costs nothing when nobody asked for it. */
+/** Keeps the last lines of a run's human-readable trace. If tracing is off, no line is formatted. */
 final class Trace {
     private final Simulation simulation;
     private final int limit;
     private final Deque<String> lines = new ArrayDeque<>();
 
-    /** @param limit how many lines are kept, 0 for no trace */
+    /** @param limit the number of lines to keep, or 0 to turn tracing off */
     Trace(Simulation simulation, int limit) {
         this.simulation = simulation;
         this.limit = limit;

@@ -11,8 +11,8 @@ import dev.quoin.testkit.history.WatchHistory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches keys from the first revision on, at times slowly, and resumes elsewhere whenever its stream ends or it
- * changes its mind.
+ * A client that watches keys from the first revision on, and sometimes reads slowly. It resumes on another member when
+ * its stream ends, and also at random.
  */
 final class WatchClient extends Client {
     private static final KeySpan[] SPANS = {
@@ -53,14 +53,14 @@ final class WatchClient extends Client {
                 case 1, 2 -> setSlow(open, !slow);
                 case 3 -> askProgress(open);
                 default -> {
-                    // Waits on.
+                    // Keep waiting for events.
                 }
             }
         }
         rest();
     }
 
-    /** Takes everything from now on. */
+    /** Stops applying backpressure and switching members, so that the watch can catch up. */
     void settle() {
         settling = true;
         SimCall open = stream;
@@ -114,7 +114,7 @@ final class WatchClient extends Client {
         WatchResponse response = Reply.parse(WatchResponse.parser(), message);
         world.trace.add(name, () -> "got " + Checks.oneLine(response));
         if (from[0] != stream || response.getCreated() && !response.getCanceled()) {
-            // Of a stream that was left: it counts no more, and is not needed.
+            // Ignore creation responses, and responses on a stream that this client has abandoned.
             return;
         }
         history.received(response);

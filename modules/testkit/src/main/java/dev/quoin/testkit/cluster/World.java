@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The world that clients and faults act on: one cluster, its links, time, and the checks. */
+/** The state that clients and faults act on: one cluster, its network, virtual time, and the checks. */
 final class World {
     final Scenario scenario;
     final Simulation simulation;
@@ -48,7 +48,7 @@ final class World {
         return new ObservedMachine(machine, checks.new Member(member));
     }
 
-    /** A member that serves, chosen at random; null where there is none. */
+    /** Returns a random member that is ready to serve, or null if there is none. */
     @Nullable
     ClusterMember anyReady(RandomGenerator random) {
         return any(members.stream().filter(ClusterMember::isReady).toList(), random);
@@ -58,7 +58,7 @@ final class World {
         return members.isEmpty() ? null : members.get(random.nextInt(members.size()));
     }
 
-    /** The member that leads, as it knows itself; the one of the latest term. */
+    /** Returns the member that considers itself leader in the highest term, or null if there is none. */
     @Nullable
     ClusterMember leader() {
         ClusterMember best = null;
@@ -80,7 +80,7 @@ final class World {
         return leader == null ? otherwise : leader;
     }
 
-    /** Does something within a time. */
+    /** Runs an action after a random delay of up to about the given number of milliseconds. */
     void later(RandomGenerator random, int mostMillis, Runnable action) {
         simulation.after(Duration.ofNanos(random.nextLong(1_000_000, 1_000_000L * mostMillis + 1_000_001)), action);
     }
@@ -95,7 +95,7 @@ final class World {
         network.isolate(member.id(), others);
     }
 
-    /** Notes that something fails, or is mended. */
+    /** Adds the injection or removal of a fault to the trace. */
     void fault(String what) {
         trace.add("fault", () -> what);
     }

@@ -1,7 +1,7 @@
 /**
- * Whole clusters of real members in one thread and in virtual time, from one seed. Clients use the cluster, machines,
- * links and processes fail, and every promise is checked. A {@link dev.quoin.testkit.cluster.MemberFactory} says what a
- * member consists of.
+ * Simulates whole clusters of real members from one seed, in one thread and in virtual time. Clients use the cluster
+ * while machines, links and processes fail, and every guarantee is checked. A {@link
+ * dev.quoin.testkit.cluster.MemberFactory} assembles the members.
  */
 @NullMarked
 package dev.quoin.testkit.cluster;

@@ -4,14 +4,14 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for one answer; a second one fails the test. */
+/** Records the outcome of an asynchronous operation. A second completion fails the test. */
 public final class Answer<T> implements Completion<T> {
     private boolean answered;
     private @Nullable T result;
     private ClusterException.@Nullable Reason failure;
     private String message = "";
 
-    /** One that has not come yet. */
+    /** Creates an instance that is not yet completed. */
     public Answer() {}
 
     @Override
@@ -27,22 +27,22 @@ public final class Answer<T> implements Completion<T> {
         message = String.valueOf(cause.getMessage());
     }
 
-    /** Returns true when the answer has come. */
+    /** Returns true if the operation has succeeded or failed. */
     public boolean isAnswered() {
         return answered;
     }
 
-    /** Returns the result, or null without a success. */
+    /** Returns the result, or null if the operation has not succeeded. */
     public @Nullable T result() {
         return result;
     }
 
-    /** Why it was not done, or null if it was. */
+    /** Returns the reason for the failure, or null if the operation has not failed. */
     public ClusterException.@Nullable Reason failure() {
         return failure;
     }
 
-    /** The failure in words, empty where there is none. */
+    /** Returns the failure message, or an empty string if there is none. */
     public String message() {
         return message;
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Members that were away come back by snapshot. */
+/** Tests that members catch up from a snapshot after downtime. */
 public interface CatchUpCases extends EngineCases {
     @Test
     default void aMemberThatMissedTheLogCatchesUpBySnapshot() {
@@ -43,7 +43,7 @@ public interface CatchUpCases extends EngineCases {
             writeAndCompact(cluster, leader, 300);
             late.host().disk().setMaxSyncNanos(2_000_000);
             if (seed % 2 == 1 && !engine().offers(ConsensusCapability.LOG_ELSEWHERE)) {
-                // Then its log is written again too, and the crashes fall into that as well.
+                // Turning encryption on rewrites the log, so the crashes also interrupt that rewrite.
                 late.host().disk().setSealing(new SimSealing(new SplittableRandom(seed), true, "key"));
             }
             for (int i = 0; i < 4; i++) {

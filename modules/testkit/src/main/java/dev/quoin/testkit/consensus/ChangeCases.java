@@ -11,7 +11,7 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Changes of membership, and of leadership, that a single member is asked for. */
+/** Tests membership changes and leadership transfers on a single member. */
 public interface ChangeCases extends EngineCases {
     @Test
     default void aVetoedChangeFailsAndTheNextOneGoesThrough() {

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Lets clients write and read on a cluster while links, processes and machines fail at random, and checks four
- * promises: nothing acknowledged is lost; nothing is applied twice; all members apply the same entries in the same
- * order; a read sees all that was acknowledged before it began.
+ * Runs reads and writes on a cluster while links, processes and machines fail at random. Checks four guarantees: no
+ * acknowledged command is lost; no command is applied twice; all members apply the same entries in the same order; and
+ * a read sees every command that was acknowledged before the read began.
  */
 public final class Chaos {
     private final SimCluster cluster;
@@ -24,7 +24,7 @@ public final class Chaos {
     private int commands;
     private int reads;
 
-    /** Begins chaos in a cluster whose members run. Those that start again get random values for their knobs. */
+    /** Prepares fault injection for a running cluster. Members that restart get random values for their knobs. */
     public Chaos(SimCluster cluster) {
         this.cluster = cluster;
         this.simulation = cluster.simulation();
@@ -34,7 +34,7 @@ public final class Chaos {
         cluster.members().forEach(member -> member.host().disk().setMaxSyncNanos(4_000_000));
     }
 
-    /** Returns the number of reads that were answered. */
+    /** Returns the number of reads that succeeded. */
     public int reads() {
         return reads;
     }
@@ -44,7 +44,7 @@ public final class Chaos {
         return acknowledged.size();
     }
 
-    /** Lets things go wrong for a while, then mends everything, and checks the end. */
+    /** Injects faults for the given time, then removes them all and checks the final state. */
     public void run(Duration span) {
         long end = simulation.now() + span.toNanos();
         while (simulation.now() < end) {
@@ -75,7 +75,7 @@ public final class Chaos {
         }
         SimMember member = running.get(random.nextInt(running.size()));
         for (int i = random.nextInt(4); i > 0; i--) {
-            // A client is answered by the member that it asked: when that one applies the command.
+            // A command is acknowledged when the member that received it applies it.
             cluster.propose(member, member.id() + "/" + ++commands);
         }
         if (random.nextBoolean()) {
@@ -102,7 +102,7 @@ public final class Chaos {
 
             @Override
             public void failed(ClusterException cause) {
-                // A client asks again.
+                // A real client would retry.
             }
         });
         if (member.node().isReadSafeNow()) {
@@ -174,7 +174,7 @@ public final class Chaos {
         return cluster.members().stream().filter(SimMember::isRunning).toList();
     }
 
-    /** Each member's commands are the beginning of one common order. */
+    /** Checks that each member's commands are a prefix of one common sequence. */
     private void checkOrder() {
         for (SimMember member : cluster.members()) {
             List<String> theirs = member.machine().commands();

@@ -7,12 +7,15 @@ import dev.quoin.api.consensus.ConsensusCapability;
 import dev.quoin.api.consensus.MemberChange.Kind;
 import dev.quoin.api.consensus.Membership;
 
-/** The common part of all groups of tests of a consensus engine. */
+/** Helper methods shared by all groups of consensus engine tests. */
 public interface EngineCases {
     /** Returns the engine under test. */
     EngineUnderTest engine();
 
-    /** Skips a test of an extra that the engine declines; {@link RefusalCases} test that it refuses. */
+    /**
+     * Skips the test if the engine lacks the capability. {@link RefusalCases} checks that such an engine rejects the
+     * operation.
+     */
     default void onlyWith(ConsensusCapability capability) {
         assumeTrue(engine().offers(capability), () -> "the engine declines " + capability);
     }
@@ -30,13 +33,13 @@ public interface EngineCases {
         return cluster;
     }
 
-    /** Starts the only member and waits until it leads. */
+    /** Starts the only member and waits until it is the leader. */
     static SimMember startedAlone(SimCluster cluster) {
         cluster.startAll();
         return cluster.awaitLeader();
     }
 
-    /** Has the membership changed and waits for the answer. */
+    /** Requests a membership change and waits for the outcome. */
     static Answer<Membership> change(SimCluster cluster, SimMember member, Kind kind, long id) {
         Answer<Membership> answer = new Answer<>();
         member.node().change(SimCluster.change(kind, id), answer);
@@ -52,7 +55,7 @@ public interface EngineCases {
                 .orElseThrow();
     }
 
-    /** Waits until another member leads. */
+    /** Waits until another member is the leader. */
     static SimMember awaitOtherLeader(SimCluster cluster, SimMember than) {
         cluster.simulation()
                 .runUntil(
@@ -65,7 +68,10 @@ public interface EngineCases {
                 .orElseThrow();
     }
 
-    /** Writes so much that members which are away need a snapshot afterwards: 21 commands for every 20. */
+    /**
+     * Writes and compacts the log, so that stopped members need a snapshot afterwards. Proposes {@code count} commands,
+     * plus one more after every 20.
+     */
     static void writeAndCompact(SimCluster cluster, SimMember leader, int count) {
         for (int i = 0; i < count; i++) {
             cluster.propose(leader, "c" + i);

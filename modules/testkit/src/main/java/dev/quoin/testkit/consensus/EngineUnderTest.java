@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * A consensus engine as a conformance class describes it.
+ * The consensus engine that a conformance class tests.
  *
- * @param provider gives the engine
- * @param config the engine's configuration, where the default does not do
- * @param within gives the engine for the members of one simulated cluster
+ * @param provider the engine's provider
+ * @param config the settings that override the engine's default configuration
+ * @param within returns the provider for the members of one simulated cluster
  */
 public record EngineUnderTest(
         ConsensusProvider provider, Map<String, String> config, Function<Simulation, ConsensusProvider> within) {
-    /** An engine that needs nothing but its members. */
+    /** Describes an engine that needs no external service. */
     public EngineUnderTest(ConsensusProvider provider, Map<String, String> config) {
         this(provider, config, simulation -> provider);
     }

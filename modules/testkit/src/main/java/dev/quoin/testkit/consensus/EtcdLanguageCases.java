@@ -13,8 +13,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Members that are taken for etcds follow, lead and catch up as the others do. For engines that speak the language of
- * etcd: their conformance class implements this too.
+ * Tests that members that are treated as etcd members follow, lead and catch up like any other. If an engine supports
+ * etcd's peer protocol, its conformance class should also implement this interface.
  */
 public interface EtcdLanguageCases extends EngineCases {
     @Test

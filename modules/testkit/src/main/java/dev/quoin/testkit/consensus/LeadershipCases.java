@@ -8,7 +8,7 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Leadership is lost and handed over. */
+/** Tests leader failure and leadership transfer. */
 public interface LeadershipCases extends EngineCases {
     @Test
     default void theLossOfTheLeaderCostsOneElectionAndNothingElse() {

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests of the log that a member finds when it starts again, and of logs that are not its own. */
+/** Tests log recovery after a restart, and the rejection of another member's log. */
 public interface LogCases extends EngineCases {
     @Test
     default void whatWasAppliedSurvivesAnyEndOfTheProcess() {
@@ -153,7 +153,7 @@ public interface LogCases extends EngineCases {
                 .hasMessageContaining(SimMember.DIRECTORY.toString());
     }
 
-    /** The log of a member whose state is there, begun anew behind that state, with what the old one held beyond. */
+    /** Creates a new log that starts after a member's existing state and holds the later entries of the old log. */
     @Test
     default void aLogBegunFromAStateGoesOn() {
         SimCluster cluster = single(17);
@@ -182,7 +182,10 @@ public interface LogCases extends EngineCases {
         cluster.proposeAndAwait(member, "e");
     }
 
-    /** What is in a member's log behind an index, the last entry twice: the second one overrides the first. */
+    /**
+     * Builds a seed from the member's log entries after an index. The last entry appears twice, and the second copy
+     * overrides the first.
+     */
     private LogSeed seed(SimMember member, long applied) {
         List<LoggedEntry> entries = new ArrayList<>();
         try (LogReader log = engine().provider().openLog(member.host().disk(), SimMember.DIRECTORY)) {

@@ -15,9 +15,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node starts on the engine, on real threads and files. Skipped without {@code quoin-junit} on the test path. */
+/**
+ * Tests that a node starts with the engine, on real threads and files. Skipped if {@code quoin-junit} is not on the
+ * test path.
+ */
 public interface NodeCases extends EngineCases {
-    /** An engine whose log is elsewhere needs a service that the kit cannot give to a real node. */
+    /** Skipped for an engine with an external log, because the kit cannot provide that service to a real node. */
     @Test
     default void aNodeRunsOnIt(@TempDir Path folder) {
         assumeFalse(engine().offers(ConsensusCapability.LOG_ELSEWHERE), "somebody else keeps the log");

@@ -10,7 +10,7 @@ import dev.quoin.api.consensus.Membership;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Clusters grow, shrink, and go on with one member by force. */
+/** Tests adding and removing members, and forcing a single-member cluster. */
 public interface ReconfigurationCases extends EngineCases {
     @Test
     default void aClusterGrowsThroughALearnerAndShrinks() {
@@ -64,7 +64,7 @@ public interface ReconfigurationCases extends EngineCases {
             assertThat(survivor.node().status().membership().voters()).isEqualTo(Set.of(survivor.id()));
             assertThat(survivor.machine().membership())
                     .isEqualTo(survivor.node().status().membership());
-            // Forced again, with nobody left to be removed.
+            // This start is forced too, but there are no other members left to remove.
             survivor.stop();
             survivor.start();
             cluster.awaitLeader();

@@ -24,11 +24,11 @@ import java.util.function.Predicate;
  * order, applies one twice, or applies one while a snapshot is being installed.
  */
 public final class RecordingMachine implements StateMachine {
-    /** The beginning of changes of members, and of {@link #FORMER} commands, where an etcd gets them. */
+    /** The prefix added to membership changes and {@link #FORMER} commands that are sent to an etcd member. */
     public static final String FOR_ETCD = "for etcd: ";
-    /** The beginning of commands that an etcd reads in another form. */
+    /** The prefix of commands that must be converted before they are sent to an etcd member. */
     public static final String FORMER = "former: ";
-    /** In place of the number of commands, which follows. */
+    /** Marks a snapshot in etcd's format. It precedes the number of commands. */
     private static final int ETCDS_FORM = -1;
 
     private final Durable durable;
@@ -42,57 +42,54 @@ public final class RecordingMachine implements StateMachine {
     private long progress;
     private int snapshotsToDamage;
 
-    /**
-     * The state that outlives the process: as of the last {@link RecordingMachine#persist}, or of an installed
-     * snapshot.
-     */
+    /** The state that survives a restart, as of the last {@link RecordingMachine#persist} or installed snapshot. */
     public static final class Durable {
         private State state = new State(0, 0, Membership.empty(), List.of());
 
         private boolean stages;
 
-        /** A machine that has applied nothing. */
+        /** Creates the state of a machine that has applied no entries. */
         public Durable() {}
     }
 
     /** @param commands all commands, each with its index */
     private record State(long index, long term, Membership membership, List<String> commands) {}
 
-    /** A process's state machine, on what outlived the one before. */
+    /** Creates the state machine of a new process from the durable state of the previous one. */
     public RecordingMachine(Durable durable) {
         this.durable = durable;
         this.state = durable.state;
     }
 
     /**
-     * Told of each command that is not empty after it was applied; acknowledging it to a client would be right at this
-     * moment.
+     * Sets a listener that is called after each non-empty command is applied. At that point the command may be
+     * acknowledged to a client.
      */
     public void onCommand(Consumer<String> listener) {
         onCommand = listener;
     }
 
-    /** Decides which membership changes are rejected. */
+    /** Sets the predicate that selects the membership changes to reject. */
     public void veto(Predicate<MemberChange> which) {
         veto = which;
     }
 
-    /** All commands in order, in the form {@code index:command}. */
+    /** Returns all commands in order, in the form {@code index:command}. */
     public List<String> commands() {
         return state.commands;
     }
 
-    /** The membership changes offered to this process's machine, vetoed ones too. */
+    /** Returns the membership changes passed to this instance, including rejected ones. */
     public List<MemberChange> changes() {
         return changes;
     }
 
-    /** Whether the state has come from another member in the form for etcds. */
+    /** Returns true if the state was installed from a snapshot in etcd's format. */
     public boolean hasStateForEtcd() {
         return stateForEtcd;
     }
 
-    /** Returns the leaders that it was told of, each as {@code term:leader}. */
+    /** Returns the reported leader changes, each as {@code term:leader}. */
     public List<String> leaders() {
         return leaders;
     }
@@ -103,12 +100,12 @@ public final class RecordingMachine implements StateMachine {
         return state.index;
     }
 
-    /** Makes {@link #stagesSnapshots} return true in the processes to come, and in this one if it has not started. */
+    /** Makes {@link #stagesSnapshots} return true in future processes, and in this one if it has not started. */
     public void stageSnapshots() {
         durable.stages = true;
     }
 
-    /** Makes so many of the next snapshots lose their last byte. */
+    /** Drops the last byte of each of the next {@code count} snapshots. */
     public void damageSnapshots(int count) {
         snapshotsToDamage = count;
     }
@@ -118,7 +115,7 @@ public final class RecordingMachine implements StateMachine {
         return durable.stages;
     }
 
-    /** Raises the counter that {@link #progress} returns. */
+    /** Increments the counter that {@link #progress} returns. */
     public void makeProgress() {
         progress++;
     }
@@ -221,7 +218,7 @@ public final class RecordingMachine implements StateMachine {
         }
     }
 
-    /** The state as bytes. */
+    /** A snapshot that serializes the state. */
     private static final class Source implements SnapshotSource {
         private final State state;
         private final SnapshotMeta meta;
@@ -279,7 +276,7 @@ public final class RecordingMachine implements StateMachine {
         }
     }
 
-    /** Collects a state, and puts it in place of the old one. */
+    /** Receives a snapshot and replaces the state with it. */
     private final class Sink implements SnapshotSink {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final SnapshotMeta meta;

@@ -12,7 +12,7 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import org.junit.jupiter.api.Test;
 
-/** The refusals of an engine: it says plainly what it does not offer, and goes on. */
+/** Tests that an engine rejects unsupported operations with a clear error, and keeps running. */
 public interface RefusalCases extends EngineCases {
     @Test
     default void aChangeOfMembersThatIsNotOfferedIsRefused() {

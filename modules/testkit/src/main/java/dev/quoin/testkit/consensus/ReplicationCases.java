@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Several members apply the same, and acknowledge nothing that is not so. */
+/** Tests that all members apply the same commands, and that acknowledged commands and reads are consistent. */
 public interface ReplicationCases extends EngineCases {
     @Test
     default void oneLeadsAndAllApplyTheSame() {
@@ -119,7 +119,7 @@ public interface ReplicationCases extends EngineCases {
             reads += chaos.reads();
             acknowledged += chaos.acknowledged();
         }
-        // Chaos in which nobody gets anything done would prove nothing.
+        // The runs prove nothing unless clients made progress.
         assertThat(reads).isGreaterThan(25 * seeds);
         assertThat(acknowledged).isGreaterThan(25 * seeds);
     }

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Tests on a disk that wants what is written to be sealed. */
+/** Tests the engine on a disk that requires encryption (sealing). */
 public interface SealingCases extends EngineCases {
-    /** Stands in every command of these tests. */
+    /** A marker that every command of these tests contains. */
     String MARK = "must-not-be-seen";
 
     @Test
@@ -59,7 +59,10 @@ public interface SealingCases extends EngineCases {
         }
     }
 
-    /** On, another key, off, each at a start; the old key is not needed any more at the next one. */
+    /**
+     * Turns encryption on, rotates the key, and turns it off, with a restart for each step. The old key is no longer
+     * needed at the following restart.
+     */
     @Test
     default void aLogFollowsWhatTheDiskWants() {
         onlyWithItsOwnLog();
@@ -91,7 +94,10 @@ public interface SealingCases extends EngineCases {
         }
     }
 
-    /** What others keep cannot be looked at here: but what is not refused must work, and leave no trace in clear. */
+    /**
+     * The kit cannot inspect an external log. The engine must either reject encryption, or work and leave no plaintext
+     * on the local disk.
+     */
     @Test
     default void aLogElsewhereIsSealedTooOrSealingIsRefused() {
         onlyWith(ConsensusCapability.LOG_ELSEWHERE);
@@ -131,7 +137,7 @@ public interface SealingCases extends EngineCases {
         return new SimSealing(new SplittableRandom(keys.length), on, keys);
     }
 
-    /** The files of the log in which the mark can be read. */
+    /** Returns the log files that contain the marker in plaintext. */
     static List<Path> findings(SimDisk disk) {
         try {
             return disk.list(SimMember.DIRECTORY).stream()

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** A cluster of members 1 to n with one engine, in one thread and virtual time. */
+/** A cluster of members 1 to n that use the same engine, simulated in one thread and in virtual time. */
 public final class SimCluster {
-    /** Virtual time that is enough for any number of elections. */
+    /** The timeout for waits, in virtual time. It is long enough for many elections. */
     public static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final byte[] NO_CONTEXT = new byte[0];
@@ -30,12 +30,12 @@ public final class SimCluster {
     private final Map<String, String> config;
     private final Map<Long, SimMember> members = new TreeMap<>();
 
-    /** A new cluster whose members do not run yet. */
+    /** Creates a cluster without starting its members. */
     public SimCluster(long seed, ConsensusProvider provider, Map<String, String> config, int size) {
         this(new Simulation(seed), provider, config, size);
     }
 
-    /** The same in a simulation that holds more than the cluster. */
+    /** Creates a cluster in an existing simulation, without starting its members. */
     public SimCluster(Simulation simulation, ConsensusProvider provider, Map<String, String> config, int size) {
         this.simulation = simulation;
         this.network = new SimNetwork(simulation);
@@ -53,32 +53,32 @@ public final class SimCluster {
         return member;
     }
 
-    /** A member that joins: its log is empty, and it learns everything from the leader. It does not run yet. */
+    /** Creates a joining member without starting it. Its log is empty, and it receives all state from the leader. */
     public SimMember join(long id) {
         return add(id, new Bootstrap(List.of()));
     }
 
-    /** Opens the engine of these members in other surroundings than a member's own. */
+    /** Opens the cluster's engine with a custom context. */
     ConsensusNode open(ConsensusContext context) {
         return provider.open(provider.configSpec().read(config), context);
     }
 
-    /** Time and chance. */
+    /** Returns the simulation, which provides time and randomness. */
     public Simulation simulation() {
         return simulation;
     }
 
-    /** The links between the members. */
+    /** Returns the network that connects the members. */
     public SimNetwork network() {
         return network;
     }
 
-    /** All members, running or not. */
+    /** Returns all members, including stopped ones. */
     public List<SimMember> members() {
         return List.copyOf(members.values());
     }
 
-    /** One of them. */
+    /** Returns the member with the given ID. */
     public SimMember member(long id) {
         SimMember member = members.get(id);
         if (member == null) {
@@ -87,19 +87,19 @@ public final class SimCluster {
         return member;
     }
 
-    /** Starts all members that do not run. */
+    /** Starts all members that are not running. */
     public void startAll() {
         members().stream().filter(member -> !member.isRunning()).forEach(SimMember::start);
     }
 
-    /** Waits until one member leads in a term that no other one leads, and has applied all of its log. */
+    /** Waits until the highest term has exactly one leader, and that leader has applied its whole log. */
     public SimMember awaitLeader() {
         simulation.runUntil(
                 "a leader", () -> leaders().size() == 1 && settled(leaders().getFirst()), PATIENCE);
         return leaders().getFirst();
     }
 
-    /** Waits until all running members know who leads. */
+    /** Waits until all running members know the leader. */
     public void awaitKnownLeader() {
         long leader = awaitLeader().id();
         simulation.runUntil(
@@ -115,7 +115,7 @@ public final class SimCluster {
         return status.lastIndex() > 0 && status.appliedIndex() == status.lastIndex();
     }
 
-    /** Returns the members that lead as far as they know, without those of earlier terms. */
+    /** Returns the members that consider themselves leader in the highest term. */
     public List<SimMember> leaders() {
         long term = members().stream()
                 .filter(SimMember::isRunning)
@@ -128,12 +128,12 @@ public final class SimCluster {
                 .toList();
     }
 
-    /** Proposes a command on a member. Returns what becomes of it. */
+    /** Proposes a command on a member, and returns a handle for its outcome. */
     public Proposal propose(SimMember member, String command) {
         return propose(member, command, Priority.NORMAL);
     }
 
-    /** Proposes a command of some priority on a member. */
+    /** Proposes a command with the given priority on a member. */
     public Proposal propose(SimMember member, String command, Priority priority) {
         Proposal proposal = new Proposal(command);
         proposal.accepted =
@@ -152,7 +152,7 @@ public final class SimCluster {
                 PATIENCE);
     }
 
-    /** Waits until all running members have applied the same: the longest log among them. */
+    /** Waits until all running members have applied the same commands, up to the end of the longest log. */
     public void awaitAgreement() {
         simulation.runUntil("agreement", this::agree, PATIENCE);
     }
@@ -181,7 +181,7 @@ public final class SimCluster {
         return commands;
     }
 
-    /** A change without context. */
+    /** Returns a membership change with an empty context. */
     public static MemberChange change(MemberChange.Kind kind, long id) {
         return new MemberChange(kind, id, NO_CONTEXT);
     }
@@ -201,12 +201,12 @@ public final class SimCluster {
             return command;
         }
 
-        /** Returns true when the engine took the command. */
+        /** Returns true if the engine accepted the command. */
         public boolean accepted() {
             return accepted;
         }
 
-        /** Why it was dropped, or empty. */
+        /** Returns the reason why the proposal was dropped, or an empty string if it was not. */
         public String dropped() {
             return dropped;
         }

@@ -15,9 +15,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a simulated cluster: a machine with a disk, and one process after the other on it. */
+/** A member of a simulated cluster: a machine with a disk that runs one process at a time. */
 public final class SimMember {
-    /** The folder of a member's log on its disk. */
+    /** The directory of a member's log on its disk. */
     public static final Path DIRECTORY = Path.of("/member/log");
 
     private static final long CLUSTER_ID = 0xc1;
@@ -53,17 +53,17 @@ public final class SimMember {
         host.disk().settle();
     }
 
-    /** Its id. */
+    /** Returns the member ID. */
     public long id() {
         return id;
     }
 
-    /** The machine it runs on. */
+    /** Returns the machine that the member runs on. */
     public SimHost host() {
         return host;
     }
 
-    /** The running process's engine. */
+    /** Returns the engine of the running process. */
     public ConsensusNode node() {
         ConsensusNode running = node;
         if (running == null) {
@@ -72,22 +72,22 @@ public final class SimMember {
         return running;
     }
 
-    /** Returns true when a process runs. */
+    /** Returns true if a process is running. */
     public boolean isRunning() {
         return node != null;
     }
 
-    /** The running process's state machine, or that of the last one. */
+    /** Returns the state machine of the running process, or of the last process if none is running. */
     public RecordingMachine machine() {
         return machine;
     }
 
-    /** Sets the engine's configuration for the processes to come. */
+    /** Sets the engine's configuration for future processes. */
     public void configure(Map<String, String> texts) {
         config = texts;
     }
 
-    /** Makes the processes to come go on as the only member of the cluster. */
+    /** Makes future processes force a new cluster in which this is the only member. */
     public void forceAlone() {
         bootstrap = new Bootstrap(bootstrap.initialMembers(), SimCluster.change(MemberChange.Kind.ADD_VOTER, id));
     }
@@ -109,7 +109,7 @@ public final class SimMember {
         return opened;
     }
 
-    /** Ends the process in order. */
+    /** Shuts the process down gracefully. */
     public void stop() {
         node().close();
         host.ended();
@@ -117,21 +117,21 @@ public final class SimMember {
         network.disconnect(id);
     }
 
-    /** Kills the process; the operating system lives on. */
+    /** Kills the process. The operating system keeps running, so unsynced writes are not lost. */
     public void kill() {
         network.disconnect(id);
         host.kill();
         node = null;
     }
 
-    /** The power of the machine goes. */
+    /** Simulates a power loss. */
     public void crash() {
         network.disconnect(id);
         host.crash();
         node = null;
     }
 
-    /** Returns true when the member leads, as far as it knows. */
+    /** Returns true if the member considers itself the leader. */
     public boolean leads() {
         ConsensusNode running = node;
         return running != null && running.status().leader();

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A member that is alone: it serves, and says what is so. */
+/** Tests that a single member serves requests and reports its status correctly. */
 public interface SingleMemberCases extends EngineCases {
     @Test
     default void aloneItLeadsWithoutWaitingForAnElectionTimeout() {

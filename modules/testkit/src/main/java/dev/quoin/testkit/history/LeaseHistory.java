@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that no lease ends before its time, and that no lease is renewed after its end. The time is what the grant and
- * each renewal promised, counted from when they were asked for. A lease that a client asked to end may end at any time.
+ * Checks that no lease ends early, and that no lease is renewed after it has ended. Each grant or renewal guarantees
+ * its TTL, counted from the time of the request. A lease that a client has asked to revoke may end at any time.
  */
 public final class LeaseHistory {
     private static final double NANOS = 1e9;
@@ -19,17 +19,17 @@ public final class LeaseHistory {
     private final Map<Long, Long> ended = new HashMap<>();
     private final Set<Long> revoked = new HashSet<>();
 
-    /** Begins without leases. */
+    /** Creates a checker with no leases. */
     public LeaseHistory(Violations violations) {
         this.violations = violations;
     }
 
-    /** A client is about to ask for a lease's end. */
+    /** Records that a client is about to revoke a lease. */
     public void revoking(long lease) {
         revoked.add(lease);
     }
 
-    /** A client was promised a lease of so many seconds by an answer to what it asked for at a time. */
+    /** Records that a grant or renewal, requested at {@code askedAt}, returned the given TTL in seconds. */
     public void promised(long lease, long askedAt, long ttlSeconds) {
         long until = askedAt + ttlSeconds * SECOND;
         promised.merge(lease, until, Math::max);
@@ -43,7 +43,7 @@ public final class LeaseHistory {
         }
     }
 
-    /** Returns the time until which a lease is promised so far, or 0. */
+    /** Returns the time until which a lease is currently guaranteed to exist, or 0. */
     public long promisedUntil(long lease) {
         return promised.getOrDefault(lease, 0L);
     }
@@ -62,7 +62,7 @@ public final class LeaseHistory {
                         + " s, promised until " + until / NANOS + " s");
     }
 
-    /** The end of a lease was applied by the first member. */
+    /** Records that the first member has applied the end of a lease. */
     public void ended(long lease, long now) {
         if (ended.putIfAbsent(lease, now) == null) {
             Long until = promised.get(lease);
@@ -72,7 +72,7 @@ public final class LeaseHistory {
         }
     }
 
-    /** Returns the number of leases that ended although no client asked for that. */
+    /** Returns the number of leases that ended without being revoked by a client. */
     public long expired() {
         return ended.keySet().stream().filter(lease -> !revoked.contains(lease)).count();
     }

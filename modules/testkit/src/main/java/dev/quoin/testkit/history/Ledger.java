@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /**
  * The single log on which all members of a cluster must agree. The first member to apply an index determines its entry,
- * and that the indexes it skipped are empty. Every other member must apply the same entry with the same term. The
+ * and marks the indexes that it skipped as empty. Every other member must apply the same entry with the same term. The
  * ledger applies each new request to a {@link ReferenceStore}. It also checks that no put is applied twice, which
  * requires all puts to have distinct values.
  */

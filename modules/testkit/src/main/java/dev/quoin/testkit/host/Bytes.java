@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a file, kept in pages so that large stretches of zeros cost nothing. */
+/** The content of a file, stored in pages so that long runs of zeros use no memory. */
 final class Bytes {
     private static final int PAGE = 4096;
 
@@ -23,7 +23,7 @@ final class Bytes {
         return size;
     }
 
-    /** Cutting and extending again leaves zeros behind, as a file system does. */
+    /** Sets the size. As in a file system, a range that is truncated and then extended again reads as zeros. */
     void setSize(long newSize) {
         if (newSize < size) {
             pages.keySet().removeIf(number -> number * PAGE >= newSize);
@@ -35,7 +35,7 @@ final class Bytes {
         size = newSize;
     }
 
-    /** Writes within a range of the file only; a null source stands for zeros. Does not change the size. */
+    /** Writes a range that must be inside the file, or zeros if the source is null. Does not change the size. */
     void put(long position, byte @Nullable [] source, int offset, long length) {
         for (long done = 0; done < length; ) {
             long at = position + done;
@@ -52,7 +52,7 @@ final class Bytes {
         }
     }
 
-    /** Fills the target as far as the file reaches; returns how many bytes that were. */
+    /** Fills the target up to the end of the file, and returns the number of bytes read. */
     int get(long position, byte[] target) {
         int length = (int) Math.max(0, Math.min(target.length, size - position));
         for (int done = 0; done < length; ) {

@@ -3,20 +3,20 @@ package dev.quoin.testkit.host;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Decides before each operation of a {@link SimDisk} whether it goes wrong. */
+/** Decides before each operation of a {@link SimDisk} whether it fails. */
 @FunctionalInterface
 public interface DiskFault {
     /**
-     * Is called before an operation, and returns to let it happen. A {@link DiskOperation#SYNC} that fails here loses a
-     * part of the data for good, as on Linux.
+     * Called before an operation, which proceeds if this method returns normally. As on Linux, a {@link
+     * DiskOperation#SYNC} that fails here permanently loses part of the data.
      *
-     * @throws IOException to fail it, as the operating system would
+     * @throws IOException to fail the operation with an I/O error
      */
     void before(DiskOperation operation, Path path) throws IOException;
 
     /**
-     * Fails the n-th operation of a kind (the next one is 1) with a message such as {@code Input/output error}, and no
-     * other.
+     * Returns a fault that fails only the n-th operation of a kind, counting from 1, with a message such as {@code
+     * Input/output error}.
      */
     static DiskFault failNth(DiskOperation kind, int n, String message) {
         int[] left = {n};
@@ -28,8 +28,8 @@ public interface DiskFault {
     }
 
     /**
-     * The process dies right before the n-th operation that changes something (the next one is 1): nothing after it
-     * happens.
+     * Returns a fault that kills the process just before the n-th mutating operation, counting from 1. No later
+     * mutation takes effect.
      */
     static DiskFault dieAtMutation(int n) {
         int[] left = {n};

@@ -1,6 +1,6 @@
 package dev.quoin.testkit.host;
 
-/** The kinds of work of a {@link SimDisk}, for faults that strike at one of them. */
+/** The operations of a {@link SimDisk} that a fault can target. */
 public enum DiskOperation {
     /** Opening or creating a file. */
     OPEN,
@@ -8,7 +8,7 @@ public enum DiskOperation {
     READ,
     /** Writing to a file. */
     WRITE,
-    /** Extending or cutting a file. */
+    /** Extending or truncating a file. */
     SET_SIZE,
     /** Making a file's content durable. */
     SYNC,
@@ -16,12 +16,12 @@ public enum DiskOperation {
     RENAME,
     /** Removing a file. */
     DELETE,
-    /** Creating a folder. */
+    /** Creating a directory. */
     CREATE_DIRECTORY,
-    /** Making the names in a folder durable. */
+    /** Making a directory's entries durable. */
     SYNC_DIRECTORY;
 
-    /** Returns true when the work changes the content of the disk, or what survives a crash. */
+    /** Returns true if the operation changes the content of the disk or its durability. */
     public boolean mutates() {
         return this != OPEN && this != READ;
     }

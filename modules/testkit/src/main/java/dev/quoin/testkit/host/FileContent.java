@@ -9,11 +9,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a file, twice: as processes see it, and as the disk has it. Writes are kept apart until a sync, so
- * that a crash can decide for each sector how many of them had reached the disk.
+ * The content of a file in two versions: the one visible to processes, and the durable one. Writes are tracked
+ * individually until a sync, so that a crash can decide for each sector how many of them reached the disk.
  */
 final class FileContent {
-    /** Written as a whole or not at all, as disks promise. */
+    /** The size of a sector, which disks write atomically. */
     private static final int SECTOR = 512;
 
     private final List<Change> unsynced = new ArrayList<>();
@@ -23,10 +23,10 @@ final class FileContent {
     private Bytes seen = new Bytes();
     private Bytes durable = new Bytes();
 
-    /** A write of bytes, or of zeros where there are none, the size after it, and when it was made. */
+    /** An unsynced write, with the resulting file size and its time. Null bytes mean zeros. */
     private record Change(long from, long length, byte @Nullable [] bytes, long sizeAfter, long madeAt) {}
 
-    /** The first so many unsynced changes are durable from this time on. */
+    /** A sync that makes the first {@code changes} unsynced changes durable at {@code endsAt}. */
     private record Sync(int changes, long endsAt) {}
 
     /** Returns the content that processes see. */
@@ -52,9 +52,9 @@ final class FileContent {
     }
 
     /**
-     * A sync of all that was written, which is over at a time. Until then a crash loses what it may lose.
+     * Starts a sync of all earlier writes that completes at {@code endsAt}. Until then, a crash may still lose them.
      *
-     * @param now the time that the simulation has reached; a task that waits for the disk is ahead of it
+     * @param now the simulation's time; the clock of a task that waits for the disk is ahead of it
      */
     void sync(long now, long endsAt) {
         settle(now);
@@ -65,7 +65,10 @@ final class FileContent {
         }
     }
 
-    /** Syncs need not end in their order: a process may die during one, and the next process make its own. */
+    /**
+     * Applies the syncs that have completed. They may complete out of order, because a process may die during a sync
+     * and the next process may start another.
+     */
     private void settle(long now) {
         int changes = 0;
         for (Sync sync : syncs) {
@@ -89,8 +92,8 @@ final class FileContent {
     }
 
     /**
-     * A sync that fails as Linux lets it fail: some of the data arrived, none of the rest will be tried again, and
-     * processes go on seeing all of it.
+     * Fails a sync as Linux does: some of the data reaches the disk, the rest is never retried, and processes still see
+     * all of it.
      */
     void failSync(RandomGenerator random, long now) {
         settle(now);
@@ -99,17 +102,17 @@ final class FileContent {
         syncs.clear();
     }
 
-    /** The process died: what its last task has written is with the operating system now. */
+    /** Handles a process exit. The writes of its last task are now in the page cache. */
     void outlive(long now) {
         unsynced.replaceAll(change -> change.madeAt <= now
                 ? change
                 : new Change(change.from, change.length, change.bytes, change.sizeAfter, now));
     }
 
-    /** The power went: processes now see what had reached the disk. */
+    /** Handles a power loss. Processes now see only the data that reached the disk. */
     void crash(RandomGenerator random, long now) {
         settle(now);
-        // A task that waited for the disk has gone on in a time that never comes.
+        // A task that waited for the disk ran ahead of the simulation. Its writes after the crash never happened.
         unsynced.removeIf(change -> change.madeAt > now);
         durable = survivor(random);
         seen = durable.copy();
@@ -117,7 +120,7 @@ final class FileContent {
         syncs.clear();
     }
 
-    /** Changes a byte both on the disk and as seen, behind everybody's back. */
+    /** Silently corrupts a byte in both the durable and the visible content. */
     void damage(long position, byte value) {
         byte[] one = {value};
         seen.put(position, one, 0, 1);
@@ -157,7 +160,10 @@ final class FileContent {
         }
     }
 
-    /** Decides for each sector how many of the changes had reached it. One crash in two treats all sectors alike. */
+    /**
+     * Decides for each sector how many of the changes reached it. In 50% of crashes, the number is the same for all
+     * sectors.
+     */
     private static final class Cutoffs {
         private final Map<Long, Integer> bySector = new HashMap<>();
         private final RandomGenerator random;

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tree of names, twice like the files' content: as processes see it and as the disk has it. Changes are kept apart
- * for each folder until a sync of that folder is over.
+ * The directory tree in two versions: the one visible to processes, and the durable one. The changes to a directory are
+ * tracked individually until a sync of that directory completes.
  */
 final class FileNames {
     private final LongSupplier clock;
@@ -23,19 +23,19 @@ final class FileNames {
     private TreeMap<Path, Node> seen = new TreeMap<>();
     private TreeMap<Path, Node> durable = new TreeMap<>();
 
-    /** A folder, or a file with its content. */
+    /** A directory, or a file with its content. */
     private record Node(@Nullable FileContent content) {
         static final Node FOLDER = new Node(null);
     }
 
-    /** One change of a folder: a name that goes, and a node that comes. A rename does both at once. */
+    /** One change to a directory, which removes an entry, adds one, or does both atomically in a rename. */
     private static final class Change {
         private final Path folder;
         private final @Nullable Path gone;
         private final @Nullable Path come;
         private final @Nullable Node node;
         private long madeAt;
-        /** From then on a crash leaves it alone. */
+        /** The time from which this change survives a crash. */
         private long durableAt = Long.MAX_VALUE;
 
         Change(Path folder, @Nullable Path gone, @Nullable Path come, @Nullable Node node, long madeAt) {
@@ -120,10 +120,10 @@ final class FileNames {
     }
 
     /**
-     * A sync of the changes that were made before it began, which is over at a time. A crash until then may lose them,
-     * as it may lose the content of files whose sync is not over.
+     * Starts a sync of the changes made up to {@code begun}, which completes at {@code endsAt}. Until then, a crash may
+     * still lose them.
      *
-     * @param now the time that the simulation has reached; a task that waits for the disk is ahead of it
+     * @param now the simulation's time; the clock of a task that waits for the disk is ahead of it
      */
     void sync(Path folder, long now, long begun, long endsAt) throws IOException {
         if (!exists(folder)) {
@@ -147,13 +147,16 @@ final class FileNames {
         unsynced.clear();
     }
 
-    /** The process died: what it has done is with the operating system now. */
+    /** Handles a process exit. The operating system keeps all of its changes. */
     void outlive(long now) {
         unsynced.forEach(change -> change.madeAt = Math.min(change.madeAt, now));
         files().forEach(content -> content.outlive(now));
     }
 
-    /** Any of the changes may have been made durable before, in their order. What hangs on a lost folder is lost. */
+    /**
+     * Handles a power loss. Any subset of the unsynced changes may survive, applied in order. If a directory is lost,
+     * so is its content.
+     */
     void crash(RandomGenerator random, long now) {
         settle(now);
         unsynced.removeIf(change -> change.madeAt > now);
@@ -165,7 +168,7 @@ final class FileNames {
         }
         unsynced.clear();
         TreeMap<Path, Node> reachable = new TreeMap<>();
-        // A folder sorts before what is in it.
+        // A directory sorts before its entries.
         durable.forEach((path, node) -> {
             Path folder = folderOf(path);
             if (folder.getParent() == null || reachable.containsKey(folder)) {
@@ -183,7 +186,7 @@ final class FileNames {
         unsynced.add(change);
     }
 
-    /** A root is in no folder, and always there. */
+    /** Returns the parent directory. A root always exists and is its own parent. */
     private static Path folderOf(Path path) {
         Path folder = path.getParent();
         return folder == null ? path : folder;

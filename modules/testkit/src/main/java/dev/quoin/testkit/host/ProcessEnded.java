@@ -2,16 +2,16 @@ package dev.quoin.testkit.host;
 
 import org.jspecify.annotations.Nullable;
 
-/** Unwinds the code of a simulated process that has ended. Nothing in the code under test may catch it. */
+/** Unwinds the stack of a simulated process that has exited. The code under test must not catch it. */
 public final class ProcessEnded extends Error {
     private static final long serialVersionUID = 1L;
 
-    /** Ends the process for a reason. */
+    /** Creates an error with the reason for the exit. */
     public ProcessEnded(String reason) {
         this(reason, null);
     }
 
-    /** Ends the process for a reason with a cause. */
+    /** Creates an error with the reason for the exit and its cause. */
     public ProcessEnded(String reason, @Nullable Throwable cause) {
         super(reason, cause);
     }

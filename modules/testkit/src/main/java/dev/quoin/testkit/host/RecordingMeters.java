@@ -12,13 +12,13 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
 
 /**
- * Meters whose figures a test can read. A figure is named as in Prometheus: {@code name} or
- * {@code name{label="value"}}.
+ * Records metrics so that a test can read them. A metric is named as in Prometheus: {@code name} or {@code
+ * name{label="value"}}.
  */
 public final class RecordingMeters implements Meters {
     private final ConcurrentMap<String, DoubleSupplier> figures = new ConcurrentHashMap<>();
 
-    /** Returns the present value of a figure. For a distribution, ask for {@code name_count} and {@code name_sum}. */
+    /** Returns the current value of a metric. For a histogram, use {@code name_count} and {@code name_sum}. */
     public double value(String figure) {
         DoubleSupplier found = figures.get(figure);
         if (found == null) {
@@ -27,12 +27,12 @@ public final class RecordingMeters implements Meters {
         return found.getAsDouble();
     }
 
-    /** Returns true when there is such a figure. */
+    /** Returns true if the metric exists. */
     public boolean has(String figure) {
         return figures.containsKey(figure);
     }
 
-    /** All figures, by name. */
+    /** Returns the values of all metrics by name. */
     public Map<String, Double> values() {
         Map<String, Double> values = new TreeMap<>();
         figures.forEach((name, value) -> values.put(name, value.getAsDouble()));

@@ -17,14 +17,17 @@ final class SimAgent implements Agent {
     private final Runnable afterBatch;
     private final ArrayDeque<Runnable> inbox = new ArrayDeque<>();
     private final ArrayDeque<Runnable> dueTimers = new ArrayDeque<>();
-    /** Accepted while the sender was still waiting for a disk: they count, but arrive when it is done. */
+    /**
+     * Tasks accepted while their sender was waiting for a disk. They count toward the capacity, and enter the inbox
+     * when the wait ends.
+     */
     private final List<Runnable> underWay = new ArrayList<>();
 
-    /** The rest of the tasks that waited when the present batch began. */
+    /** The number of tasks left in the current batch, which consists of those queued when it began. */
     private int leftInBatch;
 
     private boolean batchToEnd;
-    /** Whether something has woken it; else what is in the inbox waits. */
+    /** True if an urgent task, a timer or a half-full inbox has woken the agent. Otherwise its tasks wait. */
     private boolean awake;
 
     private boolean resting;
@@ -116,7 +119,7 @@ final class SimAgent implements Agent {
         end();
     }
 
-    /** Runs the next timer, task or end of a batch. */
+    /** Runs the next timer, task or end-of-batch callback. */
     void runOne() {
         Runnable timer = dueTimers.poll();
         if (timer != null) {
@@ -147,7 +150,7 @@ final class SimAgent implements Agent {
         return !inbox.isEmpty() || !dueTimers.isEmpty() || batchToEnd;
     }
 
-    /** Not to be run again before the disk has done what the last task waited for. */
+    /** Blocks the agent for the time that its last task waited for the disk. */
     void restFor(long nanos) {
         if (nanos > 0) {
             resting = true;
@@ -190,7 +193,7 @@ final class SimAgent implements Agent {
         update();
     }
 
-    /** Enters or leaves the list of those that may run. */
+    /** Adds the agent to the simulation's list of runnable agents, or removes it. */
     void update() {
         boolean wanted = !ended && !resting && !suspended && !host.isPaused() && (awake || closing) && hasWork();
         if (wanted != listed) {
@@ -199,7 +202,7 @@ final class SimAgent implements Agent {
         }
     }
 
-    /** Returns its place in its work, for the message of a failing test. */
+    /** Returns the agent's name and pending work, for test failure messages. */
     @Override
     public String toString() {
         @Nullable Runnable next = inbox.peek();

@@ -13,9 +13,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files in memory, with the durability that POSIX promises and no more. After {@link #crash} each sector of a file
- * holds any prefix of the writes since its last sync. Its name is that of the last {@link #syncDirectory}, or of any
- * moment since. For one thread at a time.
+ * An in-memory disk that provides only the durability that POSIX guarantees. After {@link #crash}, each sector of a
+ * file holds an arbitrary prefix of the writes since its last sync. A file has the name that it had at the last {@link
+ * #syncDirectory} or at any later time. Not thread-safe.
  */
 public final class SimDisk implements Disk {
     private final RandomGenerator random;
@@ -32,33 +32,33 @@ public final class SimDisk implements Disk {
     private int generation;
 
     /**
-     * Makes an empty disk.
+     * Creates an empty disk.
      *
-     * @param random decides what a crash leaves behind
+     * @param random decides which writes survive a crash
      */
     public SimDisk(RandomGenerator random) {
         this.random = random;
     }
 
-    /** Puts a fault in place of the one that is set. */
+    /** Sets a fault, replacing the current one. */
     public void inject(DiskFault newFault) {
         fault = newFault;
     }
 
-    /** Ends all faults. */
+    /** Removes the injected fault and the capacity limit. */
     public void heal() {
         fault = (operation, path) -> {};
         capacity = Long.MAX_VALUE;
     }
 
-    /** Limits the sizes of all files together; beyond it writes fail as on a full disk. */
+    /** Limits the total size of all files. Writes beyond the limit fail as on a full disk. */
     public void setCapacity(long bytes) {
         capacity = bytes;
     }
 
     /**
-     * Has something done each time that a write finds no room, and the write tried again then. Without it the write
-     * fails.
+     * Sets a task that runs whenever a write finds the disk full, after which the write is retried. Without a task, the
+     * write fails.
      */
     public void whenFull(Runnable task) {
         whenFull = task;
@@ -79,14 +79,14 @@ public final class SimDisk implements Disk {
         return true;
     }
 
-    /** The sizes of all files together. */
+    /** Returns the total size of all files. */
     public long used() {
         return names.files().mapToLong(content -> content.seen().size()).sum();
     }
 
     /**
-     * Lets every sync take up to so many nanoseconds of virtual time; what it writes is durable when they are over, not
-     * before.
+     * Makes every sync take a random amount of virtual time, up to the given limit. Data becomes durable only when the
+     * sync completes.
      */
     public void setMaxSyncNanos(long nanos) {
         maxSyncNanos = nanos;
@@ -100,7 +100,7 @@ public final class SimDisk implements Disk {
         stalledUntil = nanoTime;
     }
 
-    /** Says from now on how files have to be sealed, as a start with other keys does. */
+    /** Sets the encryption that files must use from now on, like a restart with different keys. */
     public void setSealing(Sealing wanted) {
         sealing = wanted;
     }
@@ -111,10 +111,10 @@ public final class SimDisk implements Disk {
     }
 
     /**
-     * Lives in a time of which syncs take some.
+     * Connects the disk to a virtual clock, so that syncs can take time.
      *
-     * @param now the time as the running task sees it, with what it has waited for the disk
-     * @param instant the time that the simulation has reached, at which a crash may come next
+     * @param now the running task's time, including its waits for the disk
+     * @param instant the simulation's time, which is the earliest at which a crash can occur
      */
     void live(LongSupplier now, LongSupplier instant, LongConsumer taken) {
         clock = now;
@@ -130,28 +130,28 @@ public final class SimDisk implements Disk {
         return clock.getAsLong();
     }
 
-    /** The power goes: what was not durable is lost, kept or torn. Open files become useless. */
+    /** Simulates a power loss. Unsynced writes are lost, kept or torn, and open files become unusable. */
     public void crash() {
         names.crash(random, now());
         generation++;
     }
 
-    /** The process dies, the operating system lives: nothing is lost. Open files become useless. */
+    /** Simulates a process exit. No data is lost, but open files become unusable. */
     public void closeAll() {
         names.outlive(reached());
         generation++;
     }
 
-    /** Makes everything durable, for a test that wants to begin from a settled state. */
+    /** Makes all content and names durable, so that a test starts from a known state. */
     public void settle() {
         names.files().forEach(FileContent::sync);
         names.syncAll();
     }
 
     /**
-     * Flips one bit of a file, also of what is durable.
+     * Flips one bit of a file, in both the visible and the durable content.
      *
-     * @param bit from 0, the lowest bit of the first byte
+     * @param bit the bit's position, where 0 is the lowest bit of the first byte
      */
     public void flipBit(Path file, long bit) {
         FileContent content = existing(file);
@@ -160,7 +160,7 @@ public final class SimDisk implements Disk {
         content.damage(bit / 8, (byte) (one[0] ^ (1 << (bit % 8))));
     }
 
-    /** Overwrites a part of a file, also of what is durable. */
+    /** Overwrites part of a file, in both the visible and the durable content. */
     public void damage(Path file, long position, byte[] bytes) {
         FileContent content = existing(file);
         for (int i = 0; i < bytes.length; i++) {
@@ -168,7 +168,7 @@ public final class SimDisk implements Disk {
         }
     }
 
-    /** All bytes of a file as processes see them. */
+    /** Returns the content of a file that is visible to processes. */
     public byte[] content(Path file) {
         Bytes seen = existing(file).seen();
         byte[] all = new byte[Math.toIntExact(seen.size())];

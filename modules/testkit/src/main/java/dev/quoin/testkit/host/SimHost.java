@@ -12,9 +12,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One machine of a {@link Simulation}, with a disk and one process at a time. {@link #kill} and {@link #crash} end the
- * process; agents that are started afterwards belong to the next one. A process that ends through {@link #fatal} fails
- * the test, unless it was expected.
+ * One machine of a {@link Simulation}, with a disk and one process at a time. {@link #kill} and {@link #crash}
+ * terminate the process, and agents that start afterwards belong to the next one. An unexpected exit through {@link
+ * #fatal} fails the test.
  */
 public final class SimHost implements Host {
     private static final long WALL_CLOCK_AT_START = 1_700_000_000_000L;
@@ -33,9 +33,9 @@ public final class SimHost implements Host {
     private @Nullable String fatalReason;
 
     /**
-     * A machine in a simulation.
+     * Creates a machine in a simulation.
      *
-     * @param name tells it apart; its randomness follows from it and from the seed
+     * @param name a unique name, which together with the seed determines the machine's random numbers
      */
     public SimHost(Simulation simulation, String name) {
         this.simulation = simulation;
@@ -45,17 +45,17 @@ public final class SimHost implements Host {
         disk.live(simulation::now, simulation::currentInstant, simulation::takeTime);
     }
 
-    /** A machine alone in a simulation of its own. */
+    /** Creates a machine in a new simulation of its own. */
     public static SimHost alone(long seed) {
         return new SimHost(new Simulation(seed), "host");
     }
 
-    /** Returns the simulation that it runs in. */
+    /** Returns the simulation that this machine belongs to. */
     public Simulation simulation() {
         return simulation;
     }
 
-    /** Returns the name that tells it apart. */
+    /** Returns the machine's name. */
     public String name() {
         return name;
     }
@@ -75,23 +75,25 @@ public final class SimHost implements Host {
         };
     }
 
-    /** The process has ended in order, as {@link #kill} ends it otherwise: the next one draws other numbers. */
+    /**
+     * Records a graceful exit, so that the next process gets different random numbers, as it does after {@link #kill}.
+     */
     public void ended() {
         process++;
     }
 
-    /** Lets the wall clock jump. */
+    /** Shifts the wall clock by the given number of milliseconds. */
     public void skewWallClock(long millis) {
         wallSkewMillis += millis;
     }
 
     @Override
     public RandomGenerator random(String purpose) {
-        // A process that starts again must not draw the same identifiers again.
+        // A restarted process must not generate the same identifiers again.
         return new SplittableRandom(Simulation.mix(seed + process, purpose.hashCode()));
     }
 
-    /** Gives parts that are opened from here on random values for their knobs, and other values in each process. */
+    /** Gives random knob values to components that are opened from now on. The values differ in each process. */
     public void drawKnobs() {
         drawsKnobs = true;
     }
@@ -101,7 +103,7 @@ public final class SimHost implements Host {
         return (knob, usual) -> drawsKnobs ? draw(random("knob " + knob), usual) : usual;
     }
 
-    /** Each order of magnitude is as likely as the others, because only small limits are reached in a simulation. */
+    /** Picks a knob value. Random values are log-uniform, because a simulation reaches only small limits. */
     private static int draw(RandomGenerator random, int usual) {
         return switch (random.nextInt(4)) {
             case 0 -> 0;
@@ -110,7 +112,7 @@ public final class SimHost implements Host {
         };
     }
 
-    /** All runs in one thread. */
+    /** Returns a seeded generator. It need not be thread-safe, because the simulation has one thread. */
     @Override
     public RandomGenerator secrets() {
         return random("secrets");
@@ -128,7 +130,7 @@ public final class SimHost implements Host {
         return agent;
     }
 
-    /** The names of the agents that have not ended. */
+    /** Returns the names of the agents that have not terminated. */
     public List<String> runningAgents() {
         return agents.stream()
                 .filter(agent -> !agent.hasEnded())
@@ -151,39 +153,39 @@ public final class SimHost implements Host {
         throw new ProcessEnded(reason, cause);
     }
 
-    /** Lets the process end through {@link #fatal} from now on without failing the test. */
+    /** Allows the process to exit through {@link #fatal} from now on without failing the test. */
     public void expectFatal() {
         expectFatal(true);
     }
 
-    /** Says whether the process may end through {@link #fatal} without failing the test. */
+    /** Sets whether the process may exit through {@link #fatal} without failing the test. */
     public void expectFatal(boolean expected) {
         fatalExpected = expected;
     }
 
-    /** Why the last process ended by itself, if it did. */
+    /** Returns the reason why the last process exited on its own, or null if it did not. */
     public @Nullable String fatalReason() {
         return fatalReason;
     }
 
-    /** The process dies; what it wrote is still with the operating system. */
+    /** Kills the process. The operating system keeps its unsynced writes. */
     public void kill() {
         endProcess(null);
     }
 
-    /** The power goes; see {@link SimDisk#crash}. */
+    /** Simulates a power loss; see {@link SimDisk#crash}. */
     public void crash() {
-        // First, because it takes back what tasks did in a time that they had only waited for.
+        // The disk must crash first, to discard the writes of tasks that ran ahead of the simulation's time.
         disk.crash();
         endProcess(null);
     }
 
-    /** Stops all agents as a long collection or a stopped process would; timers that become due meanwhile wait. */
+    /** Pauses all agents, like a long GC pause or SIGSTOP. Timers that become due fire after the pause. */
     public void pause() {
         setPaused(true);
     }
 
-    /** Goes on after {@link #pause}. */
+    /** Resumes the agents after {@link #pause}. */
     public void resume() {
         setPaused(false);
     }
@@ -230,7 +232,7 @@ public final class SimHost implements Host {
         return paused;
     }
 
-    /** Runs a task of an agent; whatever it throws ends the process, as the contract of agents says. */
+    /** Runs a task of an agent. As the agent contract specifies, any exception terminates the process. */
     void run(SimAgent agent, Runnable task) {
         try {
             task.run();

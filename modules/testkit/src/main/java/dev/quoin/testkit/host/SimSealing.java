@@ -14,8 +14,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sealing for a {@link SimDisk}. It hides what is written from who searches the files, and finds changes; it protects
- * from nobody. The same seed gives the same bytes.
+ * Simulated encryption for a {@link SimDisk}. It hides plaintext from a search of the files and detects modifications,
+ * but provides no security. The same seed produces the same bytes.
  */
 public final class SimSealing implements Sealing {
     private static final int PREFIX = Long.BYTES + Integer.BYTES;
@@ -25,10 +25,10 @@ public final class SimSealing implements Sealing {
     private final List<String> keys;
 
     /**
-     * Makes the sealing of one start.
+     * Creates the encryption settings for one process start.
      *
-     * @param on whether new files are sealed
-     * @param keys the names of the operator's keys, the current one first
+     * @param on whether new files are encrypted
+     * @param keys the names of the master keys, with the current one first
      */
     public SimSealing(RandomGenerator random, boolean on, String... keys) {
         this.random = random;

@@ -10,12 +10,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulation: one thread, one virtual time, one seed, and any number of {@link SimHost}s. Things happen only inside
- * the {@code run} methods. There agents with work take turns, one task at a time, in an order that the seed decides.
- * Time stands still while any agent has work.
+ * A deterministic simulation with one thread, one virtual clock, one seed, and any number of {@link SimHost}s. It
+ * advances only inside the {@code run} methods, where runnable agents execute one task at a time in an order that the
+ * seed determines. Time does not advance while any agent is runnable.
  */
 public final class Simulation {
-    /** Virtual time without end: a test that runs into this much work hangs. */
+    /** The number of steps after which a run is considered to hang. */
     private static final long MAX_STEPS_PER_RUN = 50_000_000;
 
     private final long seed;
@@ -27,18 +27,18 @@ public final class Simulation {
     private long pendingWork;
     private long fingerprint;
     private @Nullable SimAgent running;
-    /** The time that the running task has waited for a disk. All else takes no time. */
+    /** The time that the running task has waited for a disk. All other work takes no virtual time. */
     private long debt;
 
     private @Nullable AssertionError failure;
 
-    /** A simulation at time zero. */
+    /** Creates a simulation at time zero. */
     public Simulation(long seed) {
         this.seed = seed;
         this.order = new SplittableRandom(seed);
     }
 
-    /** Something that happens at a time; timers alone do not keep {@link #runUntilIdle} going. */
+    /** An action scheduled for a point in time. {@link #runUntilIdle} does not wait for timers. */
     final class Event implements Comparable<Event> {
         private final long time;
         private final long number = sequence++;
@@ -66,44 +66,44 @@ public final class Simulation {
         }
     }
 
-    /** The seed that everything follows from. */
+    /** Returns the seed that determines the whole run. */
     public long seed() {
         return seed;
     }
 
-    /** A source of randomness for one purpose of the test itself. */
+    /** Returns a seeded random generator for the test's own use. Each purpose has its own sequence. */
     public RandomGenerator random(String purpose) {
         return new SplittableRandom(mix(seed, purpose.hashCode()));
     }
 
-    /** Nanoseconds since the beginning, as the running task sees them. */
+    /** Returns the nanoseconds since the start, as seen by the running task. */
     public long now() {
         return now + debt;
     }
 
-    /** Lets something happen later, outside of any agent: a message arrives, the test intervenes. */
+    /** Schedules an action that runs outside any agent, such as a message delivery or a step of the test. */
     public void after(Duration delay, Runnable action) {
         event(now() + delay.toNanos(), false, action);
     }
 
-    /** A number that two runs share only if the same agents ran in the same order at the same times. */
+    /** Returns a hash that is equal in two runs only if the same agents ran in the same order at the same times. */
     public long fingerprint() {
         return fingerprint;
     }
 
-    /** Runs until nobody has work and nothing is under way; timers that lie further ahead do not count. */
+    /** Runs until no agent is runnable and no event is pending, ignoring future timers. */
     public void runUntilIdle() {
         run(() -> ready.isEmpty() && pendingWork == 0, Long.MAX_VALUE);
     }
 
-    /** Runs everything that happens within a span of time. */
+    /** Runs the simulation for the given amount of virtual time. */
     public void runFor(Duration span) {
         long end = now + span.toNanos();
         run(() -> false, end);
         now = Math.max(now, end);
     }
 
-    /** Runs until something holds; fails the test when it does not within a span of time. */
+    /** Runs until a condition holds. Fails the test if it does not hold within the time limit. */
     public void runUntil(String what, BooleanSupplier condition, Duration limit) {
         if (!run(condition, now + limit.toNanos())) {
             throw new AssertionError("seed " + seed + ": not within " + limit.toMillis() + " ms: " + what);
@@ -149,7 +149,7 @@ public final class Simulation {
         }
     }
 
-    /** Lets an agent run one task; also from within another agent's task, when that one waits for this one to end. */
+    /** Runs one task of an agent. May be nested in a task of another agent that waits for this one to terminate. */
     void turn(SimAgent agent) {
         SimAgent before = running;
         long debtBefore = debt;
@@ -169,7 +169,7 @@ public final class Simulation {
         try {
             action.run();
         } catch (ProcessEnded ended) {
-            // The host took note of how it ended.
+            // The host has already recorded the reason for the exit.
         }
     }
 
@@ -190,7 +190,7 @@ public final class Simulation {
         return running;
     }
 
-    /** The time at which the running task began. */
+    /** Returns the time at which the running task began. */
     long currentInstant() {
         return now;
     }
@@ -207,8 +207,8 @@ public final class Simulation {
     }
 
     /**
-     * Fails the test once the present step is over; for checks made from within the code under test, which must not see
-     * the exception.
+     * Fails the test after the current step. Use this for checks that are called from the code under test, which must
+     * not see the exception.
      */
     public void runFailed(AssertionError cause) {
         if (failure == null) {

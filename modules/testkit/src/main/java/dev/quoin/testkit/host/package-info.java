@@ -1,7 +1,7 @@
 /**
- * A {@link dev.quoin.api.host.Host} in one thread and in virtual time, and a disk that forgets what was not synced.
- * Everything that happens follows from one seed: the order in which agents run, how long things take, what a crash
- * leaves on disk.
+ * Provides a {@link dev.quoin.api.host.Host} that runs in one thread and in virtual time, and a disk that can lose
+ * unsynced writes. One seed determines the order in which agents run, how long operations take, and which writes
+ * survive a crash.
  */
 @NullMarked
 package dev.quoin.testkit.host;

@@ -68,7 +68,7 @@ public final class LogHarness implements AutoCloseable {
         return reply.reason();
     }
 
-    /** Reads once. */
+    /** Reads one batch. */
     static LogBatch read(SharedLog log, long after) {
         Reply<LogBatch> reply = new Reply<>();
         log.read(after, MAX_BYTES, reply);

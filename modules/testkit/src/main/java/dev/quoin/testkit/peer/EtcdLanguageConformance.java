@@ -158,7 +158,7 @@ public abstract class EtcdLanguageConformance {
         stream.write(sized(whole.toByteArray()));
         stream.write(new byte[] {1});
         stream.write(number(1));
-        // Split at every byte, as a network might.
+        // Splits the stream at every byte, as a network might.
         for (byte octet : sized(second.toByteArray())) {
             stream.write(new byte[] {octet});
         }

@@ -1,4 +1,4 @@
-/** Plants bugs in a copy of the code under test, to see whether a test finds them. */
+/** Plants bugs in a copy of the code under test, to verify that a test finds them. */
 @NullMarked
 package dev.quoin.testkit.planted;
 

@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links between the members of a simulated cluster. Faults are set for all links, or for one direction between two
- * members. A message that is under way when its link is cut is lost. For one thread.
+ * The links between the members of a simulated cluster. A fault affects either all links, or one direction between two
+ * members. A message that is in flight when its link is cut is lost. Not thread-safe.
  */
 public final class SimNetwork {
     private final Simulation simulation;
@@ -37,13 +37,13 @@ public final class SimNetwork {
     /** A link from one member to another. */
     record Link(long from, long to) {}
 
-    /** A network without faults, apart from its delay of 0.2 to 2 ms. */
+    /** Creates a network with no faults and a delay of 0.2 to 2 ms. */
     public SimNetwork(Simulation simulation) {
         this.simulation = simulation;
         this.random = simulation.random("network");
     }
 
-    /** A new process's end of the links of a member; the end of its former process, if any, is dead from now on. */
+    /** Returns the transport for a new process of a member, and disconnects that of its previous process, if any. */
     public PeerTransport connect(long memberId) {
         disconnect(memberId);
         SimPeerTransport transport = new SimPeerTransport(this, memberId);
@@ -51,7 +51,7 @@ public final class SimNetwork {
         return transport;
     }
 
-    /** The process of a member has ended. */
+    /** Disconnects a member whose process has exited. */
     public void disconnect(long memberId) {
         SimPeerTransport former = members.remove(memberId);
         if (former != null) {
@@ -59,27 +59,26 @@ public final class SimNetwork {
         }
     }
 
-    /** Says at which URL a member is asked questions. */
+    /** Registers the URL at which a member receives peer RPCs. */
     public void locate(URI url, long memberId) {
         urls.put(url, memberId);
     }
 
-    /** Has an etcd listen at a URL, which answers by pages and knows none of a Quoin's questions. */
+    /** Registers an etcd member at a URL. It serves HTTP requests, but none of Quoin's peer RPCs. */
     public void serve(URI url, Pages pages) {
         etcdPages.put(url, pages);
     }
 
     /**
-     * Delivers a message from now on only to a member whose URLs its sender was told, as the contract of transports
-     * says.
+     * Delivers messages from now on only if the sender knows the recipient's URLs, as the transport contract requires.
      */
     public void requireDialling() {
         dialledOnly = true;
     }
 
     /**
-     * Says whether a member is taken for an etcd from now on: the others speak its language with it, and it with them.
-     * What is under way arrives as it was sent.
+     * Sets whether a member is treated as an etcd member, so that its links use etcd's peer protocol in both
+     * directions. Messages already in flight keep their protocol.
      */
     public void speakAsEtcd(long memberId, boolean on) {
         if (on) {
@@ -89,7 +88,7 @@ public final class SimNetwork {
         }
     }
 
-    /** Sets the time that a message takes. */
+    /** Sets the range of message delays. */
     public void setDelay(Duration least, Duration most) {
         leastDelayNanos = least.toNanos();
         mostDelayNanos = Math.max(leastDelayNanos + 1, most.toNanos());
@@ -108,22 +107,22 @@ public final class SimNetwork {
         ordersByDeparture = true;
     }
 
-    /** Sets the share of messages that are lost, from 0 to 1. */
+    /** Sets the fraction of messages that are lost, from 0 to 1. */
     public void setLoss(double share) {
         loss = share;
     }
 
-    /** Sets the share of messages that arrive twice, from 0 to 1. No transport may do that. */
+    /** Sets the fraction of messages that arrive twice, from 0 to 1. A real transport must not duplicate messages. */
     public void setDuplication(double share) {
         duplication = share;
     }
 
-    /** Lets messages of one lane overtake each other, or not. No transport may do that. */
+    /** Sets whether messages on one lane may be reordered. A real transport must not reorder them. */
     public void setReordering(boolean on) {
         reorders = on;
     }
 
-    /** Cuts one direction. */
+    /** Cuts a link in one direction. */
     public void cut(long from, long to) {
         cut.add(new Link(from, to));
     }
@@ -136,12 +135,12 @@ public final class SimNetwork {
         }
     }
 
-    /** Mends all links. */
+    /** Restores all links that were cut. */
     public void mend() {
         cut.clear();
     }
 
-    /** Mends all links, and ends loss, duplication and reordering. */
+    /** Restores all links, and turns off loss, duplication and reordering. */
     public void heal() {
         cut.clear();
         loss = 0;

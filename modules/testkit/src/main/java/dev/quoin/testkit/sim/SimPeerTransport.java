@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One process's end of the links of a member. */
+/** The simulated peer transport of one member process. */
 final class SimPeerTransport implements PeerTransport {
     private final SimNetwork network;
     private final long ownId;
@@ -76,14 +76,14 @@ final class SimPeerTransport implements PeerTransport {
         if (!network.losesNext()) {
             deliverLater(memberId, lane, language, bytes);
         }
-        // Etcds could not tell a proposal from its repetition.
+        // An etcd member cannot detect a duplicated proposal.
         if (language == PeerLanguage.OWN && network.duplicatesNext()) {
             deliverLater(memberId, lane, language, bytes.clone());
         }
         return true;
     }
 
-    /** Returns a time as long as the network has carried anything, which goes back to the beginning. */
+    /** Reports a reachable member as connected since the start of the simulation. */
     @Override
     public long activeNanos(long memberId) {
         return receiver(memberId) == null ? -1 : Long.MAX_VALUE;
@@ -116,7 +116,9 @@ final class SimPeerTransport implements PeerTransport {
         });
     }
 
-    /** A transport may use the buffer again: whoever keeps a part of it finds nothing there. */
+    /**
+     * Overwrites the buffer after delivery, as a real transport may, to expose handlers that keep a reference to it.
+     */
     private void handOver(PeerHandler receiver, PeerLanguage language, byte[] bytes) {
         if (language == PeerLanguage.OWN) {
             byte[] lent = bytes.clone();
@@ -127,7 +129,7 @@ final class SimPeerTransport implements PeerTransport {
         }
     }
 
-    /** A member that dials says where it is reached itself. */
+    /** A member that dials advertises its own URLs. */
     private void introduce(long to) {
         SimPeerTransport other = network.member(to);
         if (other != null) {
@@ -147,7 +149,7 @@ final class SimPeerTransport implements PeerTransport {
         }
     }
 
-    /** The other end, if it can be reached just now. */
+    /** Returns the peer's transport, or null if it is currently unreachable. */
     @Nullable
     PeerHandler receiver(long to) {
         SimPeerTransport other = network.member(to);
@@ -189,7 +191,7 @@ final class SimPeerTransport implements PeerTransport {
         return candidate != null && handler == candidate;
     }
 
-    /** The process is gone: nobody is there to be told anything. */
+    /** Disconnects the transport without any callbacks, because its process has exited. */
     void endProcess() {
         processEnded = true;
         die();

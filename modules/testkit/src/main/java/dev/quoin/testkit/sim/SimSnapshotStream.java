@@ -12,7 +12,7 @@ import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot on its way, part by part. It breaks when either end or the link is gone at the time of a part. */
+/** A snapshot transfer, sent in chunks. It fails if either process or the link is down when a chunk is due. */
 final class SimSnapshotStream {
     private static final int PART_BYTES = 1024;
 
@@ -60,7 +60,7 @@ final class SimSnapshotStream {
         });
     }
 
-    @SuppressWarnings("NullAway") // A completion of nothing takes null.
+    @SuppressWarnings("NullAway") // a Completion<Void> takes null
     private void succeed() {
         if (!sender.hasProcessEnded()) {
             done.done(null);
@@ -88,7 +88,7 @@ final class SimSnapshotStream {
 
     private void fail(IOException cause) {
         SnapshotReceiver there = receiver;
-        // A process that has ended learns of nothing.
+        // A terminated process receives no callbacks.
         if (there != null && isAlive()) {
             there.broken();
         }

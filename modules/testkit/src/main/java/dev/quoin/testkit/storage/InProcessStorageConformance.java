@@ -4,7 +4,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The part of the kit that needs neither files nor a second process, for backends that keep nothing, such as the model.
+ * The part of the kit that needs neither files nor a second process. Use it for non-persistent backends, such as the
+ * in-memory model.
  */
 public abstract class InProcessStorageConformance
         implements ProviderTests,
@@ -27,7 +28,7 @@ public abstract class InProcessStorageConformance
     public Path folder;
 
     /** Constructor for subclasses. */
-    @SuppressWarnings("NullAway.Init") // JUnit sets the folder
+    @SuppressWarnings("NullAway.Init") // JUnit injects the directory
     protected InProcessStorageConformance() {}
 
     @Override

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/** A store has one owner at a time. */
+/** Tests that a store has only one owner at a time. */
 public interface LockTests extends StorageFixture {
     /** A second owner in the same process is refused. */
     @Test

@@ -38,7 +38,7 @@ public interface NameTests extends StorageFixture {
                 .toList();
     }
 
-    /** A backend that passes must also let a node start. */
+    /** Opens the store with a node's tables, so that a backend that passes the kit can also run a node. */
     @Test
     default void keepsTheTablesOfANode() {
         keepsApart(OF_A_NODE);

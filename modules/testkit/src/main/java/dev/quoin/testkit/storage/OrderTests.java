@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Keys are compared as unsigned bytes, the shorter first. */
+/** Tests that keys are compared as unsigned bytes, with a prefix before its extensions. */
 public interface OrderTests extends StorageFixture {
     /** Bytes above 0x7f sort last, and a prefix sorts before the keys that extend it. */
     @Test

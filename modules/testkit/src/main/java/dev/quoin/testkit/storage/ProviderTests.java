@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a provider's metadata and the files that an open store leaves in its directory. */
 public interface ProviderTests extends StorageFixture {
-    /** The name goes into flags and data directories. */
+    /** The name must be valid in flags and data directories. */
     @Test
     default void nameAndDescriptionFitWhereTheyAreShown() {
         assertThat(provider().name()).matches("[a-z0-9-]+");

@@ -15,7 +15,7 @@ import java.util.Map;
 public interface StorageFixture {
     /** One of two tables that most tests use. */
     Table ONE = new Table(0, "one");
-    /** The other of the two tables; it counts as seldom read. */
+    /** The second table that most tests use. It is marked as seldom read. */
     Table TWO = new Table(1, "two", true);
 
     /** Returns the provider under test. Its class has a public constructor without arguments. */

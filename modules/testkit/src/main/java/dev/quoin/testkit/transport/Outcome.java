@@ -3,9 +3,9 @@ package dev.quoin.testkit.transport;
 import dev.quoin.api.transport.StatusCode;
 
 /**
- * The end of a call, as a client sees it.
+ * The outcome of a call, as seen by the client.
  *
- * @param code the status
- * @param message the text that came with it; empty for none
+ * @param code the status code
+ * @param message the status message, or empty if there is none
  */
 public record Outcome(StatusCode code, String message) {}

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * The conformance kit for plugins that add pages. Extend it, name the provider and one of its pages that needs no
- * method of the API; {@code docs/spi/transports.md} has the rules.
+ * The conformance kit for plugins that add pages. Extend it, and supply the provider and one of its pages that calls no
+ * API method. {@code docs/spi/transports.md} states the rules.
  */
 public abstract class PagesConformance {
     private static final long PATIENCE_SECONDS = 30;

@@ -13,7 +13,7 @@ class LeaseAndStateTest {
     private final StateHistory states = new StateHistory(fed.violations);
 
     @Test
-    void leaseThatEndsInTimeIsFine() {
+    void acceptsLeaseThatEndsOnTime() {
         leases.promised(1, 0, 2);
         leases.promised(1, SECOND, 2);
         leases.ended(1, 3 * SECOND);
@@ -26,7 +26,7 @@ class LeaseAndStateTest {
     }
 
     @Test
-    void leaseThatEndsBeforeItsTimeIsFound() {
+    void detectsEarlyLeaseExpiry() {
         leases.promised(1, SECOND, 2);
         leases.ended(1, 3 * SECOND - 1);
         assertThat(fed.found).singleElement().asString().contains("lease 1 ended at");
@@ -42,7 +42,7 @@ class LeaseAndStateTest {
     }
 
     @Test
-    void renewalThatIsAnsweredLateCountsToo() {
+    void countsRenewalWithLateResponse() {
         leases.promised(1, 0, 2);
         leases.ended(1, 2 * SECOND);
         leases.promised(1, SECOND, 2);
@@ -50,7 +50,7 @@ class LeaseAndStateTest {
     }
 
     @Test
-    void renewalOfALeaseThatHasEndedIsFound() {
+    void detectsRenewalOfEndedLease() {
         leases.revoking(1);
         leases.ended(1, SECOND);
         leases.promised(1, 2 * SECOND, 2);
@@ -58,7 +58,7 @@ class LeaseAndStateTest {
     }
 
     @Test
-    void otherStateAtTheSameIndexIsFound() {
+    void detectsDifferentStateAtSameIndex() {
         states.state("m1", 4, 7);
         states.state("m2", 4, 7);
         states.state("m2", 8, 9);
@@ -68,7 +68,7 @@ class LeaseAndStateTest {
     }
 
     @Test
-    void otherHashOfTheSameRevisionIsFound() {
+    void detectsDifferentHashAtSameRevision() {
         states.hash("m1", hash(5, 2, 1));
         states.hash("m2", hash(5, 3, 2));
         states.hash("m2", hash(6, 2, 3));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class KnobsTest {
     @Test
-    void aTextSetsSomeAndLeavesTheOthers() {
+    void settingsOverrideOnlyNamedKnobs() {
         KnobSettings knobs = KnobSettings.parse("a.trick=off, a.size = 12,\r");
         assertThat(knobs.isOn("a.trick")).isFalse();
         assertThat(knobs.isOn("a.other")).isTrue();
@@ -22,7 +22,7 @@ class KnobsTest {
     }
 
     @Test
-    void aSettingThatCannotBeReadIsNamed() {
+    void errorNamesInvalidSetting() {
         for (String setting : List.of("off", "=1", "a=", "a=-1", "a=1MiB", "a=2147483648")) {
             assertThatThrownBy(() -> KnobSettings.parse("b=1," + setting))
                     .isInstanceOf(ConfigException.class)
@@ -31,7 +31,7 @@ class KnobsTest {
     }
 
     @Test
-    void eachSimulatedProcessDrawsValuesOfItsOwn() {
+    void eachSimulatedProcessGetsDifferentValues() {
         SimHost host = SimHost.alone(1);
         assertThat(valuesOfProcesses(host)).containsOnly(1000);
         host.drawKnobs();

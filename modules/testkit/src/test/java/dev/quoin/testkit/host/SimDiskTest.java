@@ -48,7 +48,7 @@ class SimDiskTest {
     }
 
     @Test
-    void aNameIsDurableOnlyAfterItsFolderWasSynced() throws IOException {
+    void nameIsDurableOnlyAfterDirectorySync() throws IOException {
         Set<Boolean> outcomes = new TreeSet<>();
         for (int seed = 0; seed < 50; seed++) {
             SimDisk disk = settled(seed);
@@ -60,7 +60,7 @@ class SimDiskTest {
     }
 
     @Test
-    void aRenameIsAtomicAndNeedsTheFolder() throws IOException {
+    void renameIsAtomicAndNeedsDirectorySync() throws IOException {
         Set<String> outcomes = new TreeSet<>();
         for (int seed = 0; seed < 50; seed++) {
             SimDisk disk = settled(seed);
@@ -111,7 +111,7 @@ class SimDiskTest {
     }
 
     @Test
-    void cutAndExtendedAgainReadsAsZeros() throws IOException {
+    void truncatedAndExtendedRangeReadsAsZeros() throws IOException {
         SimDisk disk = settled(1);
         DiskFile file = write(disk, FILE, "1234", 0);
         file.setSize(2);
@@ -124,7 +124,7 @@ class SimDiskTest {
     }
 
     @Test
-    void aBitCanBeFlippedBehindEverybodysBack() throws IOException {
+    void flipsBitSilently() throws IOException {
         SimDisk disk = settled(1);
         write(disk, FILE, "a", 0).sync();
         disk.flipBit(FILE, 1);

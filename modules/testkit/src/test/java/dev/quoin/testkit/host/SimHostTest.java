@@ -34,7 +34,7 @@ class SimHostTest {
     }
 
     @Test
-    void whatIsOfferedLazilyWaitsForSomethingElse() {
+    void lazyTaskWaitsUntilAgentIsWoken() {
         Agent agent = host.startAgent("a", 8, () -> log.add("end"));
         agent.offerLazily(() -> log.add("1"), () -> false);
         simulation.runUntilIdle();
@@ -50,7 +50,7 @@ class SimHostTest {
     }
 
     @Test
-    void refusesWhatTheInboxCannotHold() {
+    void rejectsTasksWhenInboxIsFull() {
         Agent agent = host.startAgent("a", 2, () -> {});
         assertThat(agent.offer(() -> {})).isTrue();
         assertThat(agent.offer(() -> {})).isTrue();
@@ -74,7 +74,7 @@ class SimHostTest {
     }
 
     @Test
-    void aDiskThatTakesTimeHoldsUpItsAgentAndWhatItSends() throws IOException {
+    void slowDiskDelaysAgentAndItsMessages() throws IOException {
         host.disk().createDirectories(Path.of("/d"));
         DiskFile file = host.disk().open(Path.of("/d/f"));
         host.disk().setMaxSyncNanos(1_000_000);
@@ -113,7 +113,7 @@ class SimHostTest {
     }
 
     @Test
-    void closeRunsWhatWasAccepted() {
+    void closeRunsAcceptedTasks() {
         Agent agent = host.startAgent("a", 8, () -> log.add("end"));
         agent.offer(() -> log.add("1"));
         agent.close();
@@ -147,7 +147,7 @@ class SimHostTest {
     }
 
     @Test
-    void anExpectedEndIsRemembered() {
+    void recordsReasonForExpectedExit() {
         host.expectFatal();
         Agent agent = host.startAgent("a", 8, () -> {});
         agent.offer(() -> host.fatal("disk failed", new IOException("EIO")));
@@ -156,7 +156,7 @@ class SimHostTest {
     }
 
     @Test
-    void aCrashEndsAgentsAndLosesWhatWasNotSynced() throws IOException {
+    void crashStopsAgentsAndLosesUnsyncedWrites() throws IOException {
         Agent agent = host.startAgent("a", 8, () -> {});
         agent.offer(() -> log.add("lost"));
         host.disk().open(Path.of("/f")).write(ByteBuffer.wrap(new byte[1]), 0);
@@ -170,7 +170,7 @@ class SimHostTest {
     }
 
     @Test
-    void everyProcessDrawsNumbersOfItsOwn() {
+    void eachProcessGetsDifferentRandomNumbers() {
         Set<Long> drawn = new TreeSet<>();
         drawn.add(host.random("ids").nextLong());
         host.ended();
@@ -193,7 +193,7 @@ class SimHostTest {
     }
 
     @Test
-    void waitingInVainFailsTheTest() {
+    void waitTimeoutFailsTheTest() {
         assertThatThrownBy(() -> simulation.runUntil("pigs fly", () -> false, Duration.ofSeconds(1)))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("not within 1000 ms: pigs fly");

@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** A sync that takes time. */
+/** Tests crashes during and after a sync that takes virtual time. */
 class SlowSyncTest {
     private static final Path FILE = Path.of("/d/f");
 
     @Test
-    void whatIsBeingSyncedMayBeLost() throws IOException {
+    void crashDuringSyncMayLoseData() throws IOException {
         Set<Long> sizes = new TreeSet<>();
         for (int seed = 0; seed < 50; seed++) {
             sizes.add(sizeAfterCrash(seed, Duration.ZERO));
@@ -27,13 +27,13 @@ class SlowSyncTest {
     }
 
     @Test
-    void whatWasSyncedIsKept() throws IOException {
+    void syncedDataSurvivesCrash() throws IOException {
         for (int seed = 0; seed < 50; seed++) {
             assertThat(sizeAfterCrash(seed, Duration.ofMillis(1))).isEqualTo(3);
         }
     }
 
-    /** Written, synced, renamed, and the folder synced: then the name never leads to less than the content. */
+    /** After a write, sync, rename and directory sync, the new name never refers to incomplete content. */
     @Test
     void aNewNameNeverLeadsToLostContent() throws IOException {
         Set<String> outcomes = new TreeSet<>();
@@ -64,9 +64,9 @@ class SlowSyncTest {
         }
     }
 
-    /** The one before died while the disk was still at work for it. */
+    /** The previous process died while its sync was still in progress. */
     @Test
-    void whatTheNextProcessSyncsIsKept() throws IOException {
+    void dataSyncedByNextProcessSurvivesCrash() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             SimHost host = SimHost.alone(seed);
             host.disk().createDirectories(FILE.getParent());

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The ways around permissions that were found in etcd, each closed. */
+/** Tests that the permission bypasses that were found in etcd do not work in Quoin. */
 class AuthGapsTest {
     private static final String DENIED = EtcdError.PERMISSION_DENIED.text();
     private static final String NOBODY = EtcdError.USER_EMPTY.text();
@@ -47,7 +47,7 @@ class AuthGapsTest {
     private final CoreUnderTest core = new CoreUnderTest(new MemoryBackendProvider(), Path.of("data"), 1);
     private final AuthSetUp auth = new AuthSetUp(core);
 
-    /** A user who may write all of w/, and read the one key r. */
+    /** Creates a user who may write all keys under w/ and read the single key r. */
     @BeforeEach
     void users() {
         auth.role("some");
@@ -64,7 +64,7 @@ class AuthGapsTest {
     }
 
     @Test
-    void aNestedTransactionIsNoWayAround() {
+    void nestedTransactionDoesNotBypassPermissions() {
         TxnRequest inner = TxnRequest.newBuilder().addFailure(putting("secret")).build();
         TxnRequest.Builder outer = TxnRequest.newBuilder();
         for (int depth = 0; depth < 3; depth++) {
@@ -83,7 +83,7 @@ class AuthGapsTest {
     }
 
     @Test
-    void thePreviousValueOfAPutInATransactionNeedsReading() {
+    void previousValueInTransactionRequiresReadPermission() {
         PutRequest put =
                 PutRequest.newBuilder().setKey(bytes("w/a")).setPrevKv(true).build();
         assertThat(auth.ask(
@@ -133,7 +133,7 @@ class AuthGapsTest {
     }
 
     @Test
-    void aWatchFromAKeyOnIsMoreThanTheKey() throws Exception {
+    void openEndedWatchRequiresPermissionForWholeRange() throws Exception {
         assertThat(watch("u", "r", "")).isEmpty();
         assertThat(watch("u", "r", OPEN)).isEqualTo("rpc error: code = PermissionDenied desc = " + DENIED);
         assertThat(watch("u", "", OPEN)).isEqualTo("rpc error: code = PermissionDenied desc = " + DENIED);
@@ -149,7 +149,7 @@ class AuthGapsTest {
     }
 
     @Test
-    void maintenanceIsNotForNobody() {
+    void maintenanceRequiresAuthentication() {
         assertThat(auth.ask(null, EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))
                 .isEqualTo(NOBODY);
         assertThat(auth.ask("u", EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))
@@ -185,7 +185,7 @@ class AuthGapsTest {
     }
 
     @Test
-    void aTokenEndsWithThePassword() {
+    void passwordChangeInvalidatesToken() {
         AuthUserChangePasswordRequest change = AuthUserChangePasswordRequest.newBuilder()
                 .setName("u")
                 .setPassword(AuthSetUp.PASSWORD)
@@ -199,7 +199,7 @@ class AuthGapsTest {
     }
 
     @Test
-    void whoLogsInWhereNobodyNeedsToIsToldSo() {
+    void loginFailsWhileAuthenticationIsOff() {
         auth.expectOk(EtcdMethods.AUTH_DISABLE, AuthDisableRequest.getDefaultInstance());
         AuthenticateRequest login = AuthenticateRequest.newBuilder()
                 .setName("u")

@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Users, roles and leases as plainly as can be: a range of keys is a set of cells. Each key of a small world is a cell,
- * and so is what lies between it and the next. A request is permitted when each set that it needs is part of what the
- * user has.
+ * A minimal model of users, roles and leases, in which a key range is a set of cells. Each key of a small key space is
+ * a cell, and so is each gap between two adjacent keys. A request is permitted if the user has permission for every
+ * cell that it needs.
  */
 final class AuthModel {
     static final List<ByteString> WORLD = List.of("\0", "a", "aa", "ab", "b", "ba", "c").stream()
@@ -32,7 +32,7 @@ final class AuthModel {
 
     final Map<String, Map<List<ByteString>, Permission.Type>> roles = new HashMap<>();
     final Map<String, TreeSet<String>> users = new HashMap<>();
-    /** Which keys hang on which lease. */
+    /** The keys attached to each lease. */
     final Map<ByteString, Long> leaseOf = new TreeMap<>(ByteString.unsignedLexicographicalComparator());
 
     private static BitSet cells(ByteString key, ByteString end) {
@@ -74,7 +74,7 @@ final class AuthModel {
                 .allMatch(entry -> may(user, need, entry.getKey(), ByteString.EMPTY));
     }
 
-    /** The verdict. */
+    /** Decides whether a request is permitted. */
     boolean permits(String user, Message request) {
         return switch (request) {
             case RangeRequest range -> mayRead(user, range.getKey(), range.getRangeEnd());
@@ -109,7 +109,7 @@ final class AuthModel {
         };
     }
 
-    /** What a request that was carried out changes. Comparisons of this world always hold. */
+    /** Applies the effects of a successful request. In this model, comparisons always succeed. */
     void done(Message request) {
         switch (request) {
             case PutRequest put when put.getLease() == 0 -> leaseOf.remove(put.getKey());
@@ -121,7 +121,7 @@ final class AuthModel {
             case TxnRequest txn -> txn.getSuccessList().forEach(op -> done(content(op)));
             case LeaseRevokeRequest revoke -> leaseOf.values().removeIf(lease -> lease == revoke.getID());
             default -> {
-                // Reads.
+                // Reads change no state.
             }
         }
     }

@@ -24,8 +24,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random users, roles and requests through a whole node and through the plain model: the same verdict.
- * {@code -Dquoin.auth.pairs=N} sets how many requests, {@code -Dquoin.firstSeed=S} the seed; a failure names both.
+ * Sends random requests with random users and roles to a node and to the model, and checks that both permit the same
+ * ones. {@code -Dquoin.auth.pairs=N} sets the number of requests and {@code -Dquoin.firstSeed=S} the seed. A failure
+ * reports both.
  */
 class AuthModelTest {
     private static final List<String> ROLES = List.of("r0", "r1", "r2");
@@ -39,7 +40,7 @@ class AuthModelTest {
     private final Map<Boolean, Integer> verdicts = new HashMap<>();
 
     @Test
-    void theNodePermitsWhatTheModelPermits() throws Exception {
+    void nodeAndModelPermitSameRequests() throws Exception {
         long pairs = Long.getLong("quoin.auth.pairs", 20_000);
         try (CoreUnderTest core = new CoreUnderTest(new MemoryBackendProvider(), Path.of("data"), seed)) {
             AuthSetUp auth = new AuthSetUp(core);
@@ -71,7 +72,7 @@ class AuthModelTest {
                 LeaseGrantRequest.newBuilder().setID(lease).setTTL(1 << 30).build());
     }
 
-    /** Gives or takes a permission or a role. */
+    /** Grants or revokes a permission or a role. */
     private void change(AuthSetUp auth) {
         String role = ROLES.get(random.nextInt(ROLES.size()));
         if (random.nextInt(3) == 0) {

@@ -16,7 +16,7 @@ import dev.quoin.protocol.rpc.WatchRequest;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Random requests on the keys of {@link AuthModel#WORLD}. */
+/** Generates random requests on the keys of {@link AuthModel#WORLD}. */
 final class AuthRequests {
     static final List<Long> LEASES = List.of(11L, 12L);
 
@@ -42,7 +42,7 @@ final class AuthRequests {
         };
     }
 
-    /** A range that can be granted: not the other way round, and not empty. */
+    /** Returns a range that can be granted, because it is neither reversed nor empty. */
     List<ByteString> permissionRange() {
         int from = random.nextInt(WORLD.size() - 1);
         return switch (random.nextInt(4)) {

@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A node with users, driven as clients drive it. */
+/** Sets up users on a node and sends their requests through the client API. */
 final class AuthSetUp {
     static final String PASSWORD = "secret";
 
@@ -31,9 +31,9 @@ final class AuthSetUp {
     }
 
     /**
-     * The answer's error, empty for none.
+     * Sends a request and returns its error message, or an empty string on success.
      *
-     * @param user who asks, or null for nobody
+     * @param user the caller, or null for an unauthenticated request
      */
     String ask(@Nullable String user, EtcdMethods method, Message request) {
         RecordedCall call = core.callAs(user == null ? null : tokens.get(user), method, request);
@@ -108,7 +108,7 @@ final class AuthSetUp {
         }
     }
 
-    /** As root, where authentication is on. */
+    /** Sends a request, as root if authentication is on. */
     void expectOk(EtcdMethods method, Message request) {
         assertThat(ask("root", method, request)).as("%s %s", method, request).isEmpty();
     }

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A whole node over a backend, driven through its API in one thread and virtual time; can be stopped and started. */
+/** A complete node on a backend, driven through its API in one thread and in virtual time. It can be restarted. */
 final class CoreUnderTest implements AutoCloseable {
 
     private static final FoundingMembers FOUNDERS =
@@ -111,7 +111,7 @@ final class CoreUnderTest implements AutoCloseable {
         running.runUntil(what, condition);
     }
 
-    /** Lets time pass. */
+    /** Advances virtual time. */
     void pass(Duration time) {
         host.simulation().runFor(time);
     }

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A row of one member's store is altered while it is stopped: the next compaction shows it, and the alarm names the
- * member.
+ * Corrupts a row in the store of a stopped member. Checks that the next compaction detects it, and that the alarm
+ * identifies the member.
  */
 class CorruptionTest {
     private static final Duration CHECKED = Duration.ofMinutes(3);
@@ -41,7 +41,7 @@ class CorruptionTest {
     private Path folder;
 
     @Test
-    void theMemberThatDiffersIsNamedAndWritesAreRefused() throws Exception {
+    void alarmNamesCorruptMemberAndBlocksWrites() throws Exception {
         try (Trio trio = Trio.start(new MapdbBackendProvider(), folder)) {
             Trio.Member asked = trio.member(0);
             for (int i = 0; i < 20; i++) {
@@ -60,7 +60,7 @@ class CorruptionTest {
             altered.start();
             altered.awaitReady();
             trio.run(CHECKED);
-            // Nothing new was compacted, and what was had been compared.
+            // There has been no new compaction, and the earlier ones were already compared.
             assertThat(alarms(asked)).isEmpty();
 
             compact(asked, 15);
@@ -106,7 +106,7 @@ class CorruptionTest {
                 .isEqualTo(CORRUPT);
     }
 
-    /** Flips a letter of a key's value where it is stored. */
+    /** Changes one letter of a key's stored value. */
     private static void alter(Trio.Member member, String key) {
         byte[] name = key.getBytes(StandardCharsets.UTF_8);
         try (StorageBackend store = member.open();

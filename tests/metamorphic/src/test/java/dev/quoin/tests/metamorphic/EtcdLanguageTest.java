@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members agree, whichever of them the others take for an etcd, and while that changes. */
+/** Tests that members agree regardless of which ones are treated as etcd members, even while that changes. */
 class EtcdLanguageTest {
     private static final int ROUNDS = 6;
 
@@ -25,7 +25,7 @@ class EtcdLanguageTest {
     private Path folder;
 
     @Test
-    void membersAgreeWhateverLanguageTheySpeak() throws Exception {
+    void membersAgreeWithEitherPeerProtocol() throws Exception {
         try (Trio trio = Trio.start(new MapdbBackendProvider(), folder)) {
             for (int round = 0; round < ROUNDS; round++) {
                 for (int i = 0; i < Trio.COUNT; i++) {

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The simplest log that keeps the contract of a consensus engine: one member, entries in memory, applied in the batches
- * in which they came.
+ * The simplest log that satisfies the consensus engine contract. It has one member, keeps entries in memory, and
+ * applies them in the batches in which they arrived.
  */
 final class LocalLog implements ConsensusNode {
     private static final long TERM = 1;
@@ -30,7 +30,7 @@ final class LocalLog implements ConsensusNode {
     private final List<Entry> batch = new ArrayList<>();
     private long applied;
 
-    /** On entries that outlive this object, as a disk would keep them. */
+    /** Creates a log on a list of entries that outlives it, like a disk. */
     LocalLog(Host host, List<byte[]> entries, long memberId, Bootstrap bootstrap, StateMachine machine) {
         this.entries = entries;
         this.machine = machine;
@@ -104,7 +104,7 @@ final class LocalLog implements ConsensusNode {
 
     @Override
     public void compact(long upTo) {
-        // Entries in memory are kept, so that every restart replays from where its backend is.
+        // All entries are kept, so that every restart can replay from the backend's applied index.
     }
 
     @Override

@@ -41,9 +41,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One seeded stream of requests through a whole node on every backend and through the plain model: the same answers,
- * the same events, the same hash, also across restarts. {@code -Dquoin.seeds=N} sets how many seeds,
- * {@code -Dquoin.firstSeed=S} the first; a failure names its seed.
+ * Sends one seeded stream of requests to a node on every backend and to the reference model. Checks that responses,
+ * events and hashes are equal, also across restarts. {@code -Dquoin.seeds=N} sets the number of seeds and {@code
+ * -Dquoin.firstSeed=S} the first one. A failure reports its seed.
  */
 class MetamorphicTest {
     private static final int STEPS = 400;
@@ -149,8 +149,7 @@ class MetamorphicTest {
                 EtcdMethods.MAINTENANCE_HASH_KV,
                 HashKVRequest.newBuilder().setRevision(revision).build());
         HashKVResponse response = HashKVResponse.parseFrom(call.messages().getFirst());
-        // At the revision of a compaction, the hash is told that the compaction found, as long as the node remembers
-        // it.
+        // For a compacted revision, the node returns the hash that the compaction computed, while it is still cached.
         long before = revision == model.compacted() ? model.compactedBefore() : model.compacted();
         long compacted = response.getCompactRevision();
         assertThat(compacted).isIn(before, model.compacted());
@@ -179,7 +178,7 @@ class MetamorphicTest {
         assertThat(whole.build()).as("stream of " + range).isEqualTo(model.range(range));
     }
 
-    /** All that happened since the last compaction, as a watcher is told who starts there. */
+    /** Checks the events that a watcher receives if it starts at the last compaction. */
     private static void compareEvents(CoreUnderTest core, Model model) throws Exception {
         long from = Math.max(1, model.compacted());
         List<Event> expected = new ArrayList<>();
@@ -199,7 +198,7 @@ class MetamorphicTest {
         assertThat(events(call)).isEqualTo(expected);
     }
 
-    /** At the compacted revision itself the version before is gone. */
+    /** An event at the compacted revision has no previous version, because that was compacted. */
     private static Event visible(Event event, long compacted) {
         return event.getKv().getModRevision() == compacted
                 ? event.toBuilder().clearPrevKv().build()

@@ -28,8 +28,8 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 
 /**
- * What the API means, written down as plainly as possible: every revision is a whole map, every event is kept. Slow,
- * small, and meant to be read beside etcd's documentation. Errors are thrown.
+ * A reference model of the API that stores every revision as a complete map and keeps every event. It is slow and
+ * small, so that it is easy to compare with etcd's documentation. API errors are thrown as exceptions.
  */
 final class Model {
     /** An error of the API. */
@@ -50,7 +50,7 @@ final class Model {
     private long compacted = -1;
     private long compactedBefore = -1;
 
-    /** With the ids and the term that all headers carry. */
+    /** Creates a model with the IDs and the term for all response headers. */
     Model(ResponseHeader template) {
         this.template = template;
         states.add(new TreeMap<>(ORDER));
@@ -189,9 +189,9 @@ final class Model {
     }
 
     /**
-     * The hash as etcd would compute it after every compaction has finished removing.
+     * Returns the hash that etcd would compute once every compaction has finished.
      *
-     * @param compacted the last one that it was computed behind
+     * @param compacted the last compacted revision at the time when the hash was computed
      */
     long hash(long revision, long compacted) {
         CRC32C crc = new CRC32C();
@@ -223,7 +223,7 @@ final class Model {
         crc.update((deletion ? KeyValue.newBuilder().setKey(kv.getKey()).build() : kv).toByteArray());
     }
 
-    /** The next revision while it is made. */
+    /** The next revision, while it is being built. */
     static final class Change {
         private final Model model;
         private final long revision;

@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 
-/** What a range means. */
+/** The reference model of a range request. */
 final class ModelRange {
     private ModelRange() {}
 

@@ -14,7 +14,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a transaction means: decide, check, do. */
+/** The reference model of a transaction, which chooses the branches, validates them, and then applies them. */
 final class ModelTxn {
     private final Model model;
     private final Model.Change change;

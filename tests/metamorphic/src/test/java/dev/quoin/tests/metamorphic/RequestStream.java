@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Requests drawn from a seed, over few keys, so that they meet each other. Some keys hold zero bytes, and some are
- * prefixes of others.
+ * Generates requests from a seed. It uses few keys, so that requests interact. Some keys contain zero bytes, and some
+ * are prefixes of others.
  */
 final class RequestStream {
     private static final List<ByteString> KEYS = keys();

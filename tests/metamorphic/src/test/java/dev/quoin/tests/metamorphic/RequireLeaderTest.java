@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clients that ask for a member which knows of a leader learn that it has lost it; the others go on with what it has.
+ * Tests that calls that require a leader fail when their member loses it, while other calls are still served from local
+ * state.
  */
 class RequireLeaderTest {
     private static final String NO_LEADER = "etcdserver: no leader";
@@ -31,7 +32,7 @@ class RequireLeaderTest {
     private Path folder;
 
     @Test
-    void callsThatRequireALeaderEndWhereThereIsNone() {
+    void callsThatRequireLeaderFailWithoutOne() {
         try (Trio trio = Trio.start(new MapdbBackendProvider(), folder)) {
             Trio.Member member = trio.member(0);
             RecordedCall bound = member.stream(EtcdMethods.WATCH, WATCH, true);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An empty store counts next to nothing, whatever its tables take by themselves. */
+/** Tests that an empty store uses almost none of the quota, regardless of the size of its empty tables. */
 class SmallQuotaTest {
     private static final FeatureOptions OPTIONS = new FeatureOptions(
             RequestOptions.DEFAULT,
@@ -42,7 +42,7 @@ class SmallQuotaTest {
 
     @ParameterizedTest
     @MethodSource("backends")
-    void aFreshMemberTakesAPut(StorageBackendProvider backend, @TempDir Path folder) {
+    void newMemberAcceptsPut(StorageBackendProvider backend, @TempDir Path folder) {
         try (CoreUnderTest node = new CoreUnderTest(backend, folder, 1, OPTIONS)) {
             for (int i = 0; i < 50; i++) {
                 RecordedCall put = node.call(

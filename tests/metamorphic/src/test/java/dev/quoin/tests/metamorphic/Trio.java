@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Three whole members over a real backend, in one thread and virtual time. */
+/** Three complete members on a real backend, in one thread and in virtual time. */
 final class Trio implements AutoCloseable {
     static final int COUNT = 3;
 
@@ -79,7 +79,7 @@ final class Trio implements AutoCloseable {
         members.stream().filter(member -> member.running).forEach(Member::stop);
     }
 
-    /** One of them, whose process may be stopped and started again. */
+    /** A member whose process can be stopped and restarted. */
     final class Member implements BackendHome {
         final MemberIdentity identity;
         private final String name;
@@ -142,12 +142,12 @@ final class Trio implements AutoCloseable {
             return requiresLeader ? Map.of("hasleader", "true") : Map.of();
         }
 
-        /** Has the others take it for an etcd, or not. */
+        /** Sets whether the other members treat this one as an etcd member. */
         void speakAsEtcd(boolean on) {
             network.speakAsEtcd(identity.memberId(), on);
         }
 
-        /** Cuts it off from the others. */
+        /** Isolates this member from the others. */
         void isolate() {
             network.isolate(
                     identity.memberId(),

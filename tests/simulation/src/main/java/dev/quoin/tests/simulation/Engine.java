@@ -10,7 +10,7 @@ import java.util.Map;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** The consensus engines, with short times and small limits. */
+/** The consensus engines, configured with short timeouts and small limits. */
 enum Engine {
     /** Quoin's Raft. */
     RAFT("raft") {
@@ -29,7 +29,7 @@ enum Engine {
                     "segment-bytes", "64KiB");
         }
     },
-    /** The engine on a log that is kept outside the cluster, and is lost now and then. */
+    /** The shared-log engine, on an external log that has occasional outages. */
     SHARED_LOG("shared-log") {
         /** A thread runs one cluster after the other. */
         private static final ThreadLocal<LogOf> LAST = new ThreadLocal<>();
@@ -56,7 +56,7 @@ enum Engine {
         }
     };
 
-    /** By then, the simulator has mended everything else too. */
+    /** The period in which log outages occur. By its end, the simulator has removed all other faults too. */
     private static final Duration OUTAGES = Duration.ofSeconds(12);
 
     /** The log that the members of a cluster share. */
@@ -73,12 +73,12 @@ enum Engine {
 
     abstract Map<String, String> config(int timeoutFactor);
 
-    /** What a command line that chooses it has beside the rest. */
+    /** Returns the command-line flag that selects this engine, or an empty string for the default. */
     String flag() {
         return this == RAFT ? "" : " --consensus " + word;
     }
 
-    /** Reads the name of an engine. */
+    /** Parses an engine name. */
     static final class Names implements ITypeConverter<Engine> {
         @Override
         public Engine convert(String value) {

@@ -7,7 +7,7 @@ import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.core.node.Node;
 import dev.quoin.testkit.cluster.RunningMember;
 
-/** A node, as the simulator handles it. */
+/** Adapts a node to the simulator's interface. */
 record QuoinMember(Node node, ConsensusNode engine, SiteStores stores) implements RunningMember {
     @Override
     public void start() {

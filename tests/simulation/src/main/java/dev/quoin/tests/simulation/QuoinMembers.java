@@ -37,23 +37,25 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * Members as the distribution puts them together, with short times and small limits, so that much happens in little
- * time.
+ * Assembles members as the server does, but with short timeouts and small limits, so that a short run covers many
+ * events.
  */
 public final class QuoinMembers implements MemberFactory {
     private static final String TOKEN = "simulation";
 
-    /** A store cleaned up by its own compactor, and what says how far that is, differ from member to member. */
+    /**
+     * The tables that differ between members, because each member compacts its store and records the progress at its
+     * own pace.
+     */
     private static final Set<String> OWN_PACE = Set.of("history", "log", "meta");
 
     private final Engine engine;
 
-    /** With Quoin's own engine. */
+    /** Creates a factory for members that use Raft. */
     public QuoinMembers() {
         this(Engine.RAFT);
     }
 
-    /** With one of its engines. */
     QuoinMembers(Engine engine) {
         this.engine = engine;
     }
@@ -108,7 +110,10 @@ public final class QuoinMembers implements MemberFactory {
                 .toList();
     }
 
-    /** With a small heap, watchers fall behind at once and read even small revisions as large ones. */
+    /**
+     * Chooses the watch options. With a small heap budget, watchers fall behind immediately and treat even small
+     * revisions as large.
+     */
     private static WatchOptions watchOptions(MemberSite site) {
         RandomGenerator random = site.host().random("watch heap");
         Duration progressInterval = Duration.ofMillis(700);

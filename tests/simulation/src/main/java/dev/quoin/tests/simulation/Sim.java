@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code quoin sim}: runs seeds, and ends with the number of violations. */
+/** The {@code quoin sim} command, which runs seeds and prints the number of violations. */
 @Command(
         name = "quoin sim",
         sortOptions = false,
@@ -76,7 +76,7 @@ public final class Sim implements Callable<Integer> {
         System.exit(commandLine(System.out).execute(arguments));
     }
 
-    /** Wrong arguments are answered with one line. */
+    /** Creates the command line. It reports invalid arguments in a single line. */
     static CommandLine commandLine(PrintStream out) {
         return new CommandLine(new Sim(out)).setParameterExceptionHandler((wrong, arguments) -> {
             wrong.getCommandLine().getErr().println("quoin sim: " + wrong.getMessage());
@@ -118,7 +118,7 @@ public final class Sim implements Callable<Integer> {
             SeedResult result = ClusterRun.run(seed, members, trace ? traceLines : 0);
             if (result.violation() != null) {
                 violations.incrementAndGet();
-                // The same seed does the same: now with a trace.
+                // Runs are deterministic, so repeat this one with tracing on.
                 report(trace ? result : ClusterRun.run(seed, members, traceLines));
             } else if (trace) {
                 report(result);

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The numbered stores on a simulated machine, one of which counts. */
+/** The numbered stores on a simulated machine, one of which is active. */
 final class SiteStores implements BackendHome {
     private final MemberSite site;
     private final MemoryBackendProvider provider;
@@ -27,7 +27,7 @@ final class SiteStores implements BackendHome {
         return current;
     }
 
-    /** The backend that the member uses now. */
+    /** Returns the backend that the member currently uses. */
     StorageBackend current() {
         return Objects.requireNonNull(current, "not open");
     }

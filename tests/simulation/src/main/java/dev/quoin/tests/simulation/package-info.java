@@ -1,4 +1,4 @@
-/** Quoin's own members under the simulator: the real core and the real consensus engine, on the model backend. */
+/** Runs Quoin members in the simulator, with the real core and consensus engine on the in-memory backend. */
 @NullMarked
 package dev.quoin.tests.simulation;
 

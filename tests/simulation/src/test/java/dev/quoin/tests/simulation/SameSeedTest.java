@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The same seed does the same, line by line, in this process and in any other. */
+/** Tests that a seed produces the same trace every time, in this process and in any other. */
 class SameSeedTest {
     private static final int ALL_LINES = 1_000_000;
 
@@ -31,14 +31,14 @@ class SameSeedTest {
     }
 
     @Test
-    void otherSeedsDoOtherThings() {
+    void differentSeedsProduceDifferentRuns() {
         assertThat(ClusterRun.run(1, new QuoinMembers(), 0).fingerprint())
                 .isNotEqualTo(ClusterRun.run(2, new QuoinMembers(), 0).fingerprint());
     }
 
-    /** Sets of the JDK have another order in each process; nothing may depend on it. */
+    /** The iteration order of JDK sets differs between processes, so a run must not depend on it. */
     @Test
-    void anotherProcessDoesTheSame() throws IOException {
+    void anotherProcessProducesSameRun() throws IOException {
         String there = inAnotherProcess("--seeds", "15", "--trace", "--trace-lines", "1");
         for (long seed = 1; seed <= 15; seed++) {
             SeedResult here = ClusterRun.run(seed, new QuoinMembers(), 0);

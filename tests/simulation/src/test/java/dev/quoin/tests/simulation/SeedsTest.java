@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code quoin sim} does, on seeds that find nothing. */
+/** Tests {@code quoin sim} with seeds that find no violation. */
 class SeedsTest {
     private static final long SEEDS = Long.getLong("quoin.sim.seeds", 100);
     private static final long FIRST_SEED = Long.getLong("quoin.sim.first-seed", 1);
@@ -39,24 +39,28 @@ class SeedsTest {
     }
 
     /**
-     * In 1462 a candidate was elected, lost its term with the power, and was elected for the same term again. In 1051
-     * and 1231 a member came back that could not answer its leader, which had joined meanwhile.
+     * With seed 1462, a candidate was elected, lost its term in a power loss, and was elected again for the same term.
+     * With 1051 and 1231, a restarted member could not respond to its leader, which had joined while the member was
+     * down.
      */
     @ParameterizedTest
     @ValueSource(longs = {1051, 1231, 1462})
-    void seedsThatFoundSomethingDoNotAnyMore(long seed) {
+    void regressionSeedsPass(long seed) {
         assertThat(ClusterRun.run(seed, new QuoinMembers(), 0).violation()).isNull();
     }
 
-    /** In 33 a member got the snapshot that its former process had asked for, before it had asked for one itself. */
+    /**
+     * With seed 33, a member received a snapshot that its previous process had requested, before it had requested one
+     * itself.
+     */
     @Test
-    void aSeedThatFoundSomethingOnASharedLogDoesNotAnyMore() {
+    void sharedLogRegressionSeedPasses() {
         assertThat(ClusterRun.run(33, new QuoinMembers(Engine.SHARED_LOG), 0).violation())
                 .isNull();
     }
 
     @Test
-    void seedSaysWhatItDid() {
+    void printsTraceOfSeed() {
         assertThat(run("--seeds", "1", "--first-seed", "3", "--trace")).isZero();
         assertThat(bytes.toString(StandardCharsets.UTF_8))
                 .contains("applied up to", "KV_PUT", "seed 3: no violation")
@@ -75,9 +79,9 @@ class SeedsTest {
                         "quoin sim: Invalid value for option '--consensus': 'paxos' is not raft or shared-log");
     }
 
-    /** What is never reached is never checked. */
+    /** The checks are useful only if the runs reach the situations that they cover. */
     @Test
-    void seedsReachWhatTheyAreToReach() {
+    void seedsCoverIntendedSituations() {
         Figures all = Figures.NONE;
         for (long seed = 1; seed <= 20; seed++) {
             all = all.plus(ClusterRun.run(seed, new QuoinMembers(), 0).figures());

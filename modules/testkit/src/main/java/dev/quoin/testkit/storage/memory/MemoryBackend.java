@@ -11,7 +11,7 @@ import dev.quoin.api.storage.WriteTxn;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The model backend: the committed state is one immutable value, so a view is a reference to it. */
+/** The model backend. Its committed state is one immutable value, so a view is just a reference to it. */
 final class MemoryBackend implements StorageBackend {
     private final MemoryMedium medium;
     private final MemoryStore store;

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A cursor that searches from the root for every move: the state it moves over never changes. */
+/** A cursor over an immutable tree, which searches from the root for every move. */
 final class MemoryCursor implements Cursor {
     private final MemoryView view;
     private final @Nullable Tree root;

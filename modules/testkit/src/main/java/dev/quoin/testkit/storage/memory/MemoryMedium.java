@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * The disk of the model: what the stores of one virtual machine hold, by directory, and what of it survives a crash.
- * Safe for any thread.
+ * The simulated disk of the model backend. It holds the stores of one simulated machine by directory, and tracks which
+ * commits survive a crash. Thread-safe.
  */
 public final class MemoryMedium {
     private final Map<Path, MemoryStore> stores = new HashMap<>();
     private volatile Runnable betweenSteps = () -> {};
 
-    /** Makes an empty disk. */
+    /** Creates an empty disk. */
     public MemoryMedium() {}
 
     /**
@@ -29,12 +29,12 @@ public final class MemoryMedium {
         betweenSteps.run();
     }
 
-    /** The store in a directory, made when it is missing. */
+    /** Returns the store in a directory, creating it if it is missing. */
     synchronized MemoryStore store(Path directory) {
         return stores.computeIfAbsent(directory.toAbsolutePath().normalize(), MemoryStore::new);
     }
 
-    /** Puts a copy of a durable state into a directory that holds no store yet. */
+    /** Copies a durable state into a directory that holds no store yet. */
     synchronized void copy(MemoryState state, Path target) {
         Path directory = target.toAbsolutePath().normalize();
         if (stores.containsKey(directory)) {
@@ -43,32 +43,31 @@ public final class MemoryMedium {
         stores.put(directory, new MemoryStore(directory, state));
     }
 
-    /** The machine dies: every open store fails from now on, and what was not synced is gone. */
+    /** Simulates a machine crash. Every open store fails from now on, and unsynced commits are lost. */
     public synchronized void crash() {
         stores.values().forEach(store -> store.crash(0));
     }
 
     /**
-     * The machine dies, but of the commits that were not synced, a random number reached the disk before; always the
-     * oldest ones.
+     * Simulates a machine crash in which a random prefix of the unsynced commits survives.
      *
-     * @param random decides how many
+     * @param random decides how many commits survive
      */
     public synchronized void crash(RandomGenerator random) {
-        // in a fixed order, so that the same seed loses the same commits
+        // Use a fixed order, so that the same seed loses the same commits.
         stores.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(entry ->
                         entry.getValue().crash(random.nextInt(entry.getValue().unsynced() + 1)));
     }
 
-    /** The same for the store in one directory, as when only its process dies. */
+    /** Crashes only the store in the given directory, as if its process had died. */
     public synchronized void crash(Path directory, RandomGenerator random) {
         MemoryStore store = store(directory);
         store.crash(random.nextInt(store.unsynced() + 1));
     }
 
-    /** Every sync of the store in this directory fails from now on, or no longer does. */
+    /** Sets whether every sync of the store in the given directory fails. */
     public void failSyncs(Path directory, boolean failing) {
         store(directory).failSyncs(failing);
     }

@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** One directory of the virtual disk: the durable state, the commits after it, and the backend that has it open. */
+/** One directory of the simulated disk: its durable state, its unsynced commits, and the backend that has it open. */
 final class MemoryStore {
     private final Path directory;
     private final Deque<MemoryState> unsynced = new ArrayDeque<>();

@@ -7,7 +7,7 @@ import dev.quoin.api.storage.Table;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A view of one state, or of the roots that a transaction has made so far. */
+/** A view of a committed state, or of a transaction's current state. */
 class MemoryView implements ReadView {
     final MemoryBackend backend;
     final @Nullable Tree[] roots;

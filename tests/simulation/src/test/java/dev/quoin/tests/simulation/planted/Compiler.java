@@ -21,7 +21,7 @@ final class Compiler {
         return compiler.compile(sources);
     }
 
-    /** A test runner may start from a jar that only names the class path. */
+    /** Returns the full class path. A test runner may start from a jar that only refers to it in its manifest. */
     private static String classPath() {
         String own = System.getProperty("java.class.path");
         String tested = System.getProperty("surefire.test.class.path", own);

@@ -6,14 +6,17 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Map;
 
-/** Members whose core, consensus engine and assembly are loaded once more, with some of their classes replaced. */
+/**
+ * Creates members with a planted bug, by reloading the core, the consensus engine and the member factory with some
+ * classes replaced.
+ */
 final class Infested {
     private static final List<String> ANEW =
             List.of("dev.quoin.core.", "dev.quoin.consensus.", "dev.quoin.tests.simulation.");
 
     private Infested() {}
 
-    /** Puts members together that have the bug. */
+    /** Returns a factory for members that use the replaced classes. */
     static MemberFactory members(Map<String, byte[]> replaced) {
         ClassLoader classes = new ReplacedClasses(Infested.class.getClassLoader(), replaced, ANEW);
         try {

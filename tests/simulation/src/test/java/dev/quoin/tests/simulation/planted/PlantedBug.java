@@ -3,9 +3,9 @@ package dev.quoin.tests.simulation.planted;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A bug: fragments of source text, each with what takes its place. */
+/** A bug, defined as a list of source text replacements. */
 final class PlantedBug {
-    /** Where the sources of the parts under test lie, seen from this module. */
+    /** The directory of the modules under test, relative to this module. */
     private static final String MODULES = "../../modules/";
 
     final String what;
@@ -16,10 +16,10 @@ final class PlantedBug {
     }
 
     /**
-     * What takes the place of a fragment that occurs exactly once in a file.
+     * Replaces a fragment that must occur exactly once in a file.
      *
-     * @param root of the sources
-     * @param file below it
+     * @param root the source root
+     * @param file the file's path below the root, without the extension
      */
     record Edit(String root, String file, String fragment, String replacement) {
         String apply(String source) {

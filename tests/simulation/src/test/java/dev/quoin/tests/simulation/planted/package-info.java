@@ -1,4 +1,4 @@
-/** Bugs that are planted into copies of the real classes, to see that the simulator finds them. */
+/** Plants bugs in copies of the real classes, to verify that the simulator finds them. */
 @NullMarked
 package dev.quoin.tests.simulation.planted;
 
