@@ -58,7 +58,7 @@ final class Tokens implements Authenticator {
         try {
             users = read();
         } catch (ConfigException e) {
-            LOG.log(System.Logger.Level.WARNING, "the tokens from before stay in force: " + e.getMessage());
+            LOG.log(System.Logger.Level.WARNING, "keeping the previous tokens: " + e.getMessage());
         }
         reader.schedule(SECOND, this::readAgain);
     }

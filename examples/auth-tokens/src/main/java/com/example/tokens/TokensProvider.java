@@ -17,14 +17,14 @@ public final class TokensProvider implements AuthProvider {
 
     @Override
     public String description() {
-        return "Users by the tokens in a file, which has a line \"token user\" for each.";
+        return "Authenticates users from a file with one \"token user\" line each.";
     }
 
     /** Declares the flag {@code --tokens-file}. */
     @Override
     public ConfigSpec configSpec() {
         return ConfigSpec.builder()
-                .key("file", ConfigType.TEXT, null, "The file with the tokens; it is read again every second.")
+                .key("file", ConfigType.TEXT, null, "The token file, which is reloaded every second.")
                 .build();
     }
 

@@ -21,7 +21,7 @@ final class MemoryCursor implements Cursor {
 
     private Map.Entry<byte[], byte[]> here() {
         if (here == null) {
-            throw new IllegalStateException("the cursor stands on no record");
+            throw new IllegalStateException("cursor is not positioned");
         }
         return here;
     }

@@ -19,14 +19,14 @@ public final class MemoryProvider implements StorageBackendProvider {
 
     @Override
     public String description() {
-        return "Everything in memory, and in one file that is written anew at each sync.";
+        return "Keeps all data in memory and rewrites one file at each sync.";
     }
 
     /** Declares the flag {@code --memory-unsaved}. */
     @Override
     public ConfigSpec configSpec() {
         return ConfigSpec.builder()
-                .key("unsaved", ConfigType.BYTES, "16MiB", "Commits that may wait for the file.", "64KiB", "1GiB")
+                .key("unsaved", ConfigType.BYTES, "16MiB", "Maximum size of the commits not yet written to the file.", "64KiB", "1GiB")
                 .build();
     }
 

@@ -74,7 +74,7 @@ final class MemoryStore implements BaseStore {
     /** Always throws, because the provider does not declare the checkpoint capability. */
     @Override
     public void checkpoint(Path target) {
-        throw new UnsupportedOperationException("this backend makes no copies while it is open");
+        throw new UnsupportedOperationException("this backend does not support checkpoints");
     }
 
     @Override

@@ -44,7 +44,7 @@ final class IndexMark implements AutoCloseable {
             throw Sql.corrupt(file, "the mark is missing or damaged");
         }
         if (last != null && index < last.value()) {
-            throw Sql.corrupt(log, "the log is missing or damaged: index " + index + " in place of " + last.value());
+            throw Sql.corrupt(log, "the log is missing or damaged: index " + index + " instead of " + last.value());
         }
         if (last == null) {
             write(0);

@@ -121,7 +121,7 @@ final class SqliteCursor implements Cursor {
 
     private Reader.Found current() {
         if (here == null) {
-            throw new IllegalStateException("the cursor stands on no record");
+            throw new IllegalStateException("cursor is not positioned");
         }
         return here;
     }

@@ -34,7 +34,7 @@ public final class SqliteProvider implements StorageBackendProvider {
                         "Heap for commits that are not in the file yet",
                         "64KiB",
                         "1GiB")
-                .key("readers", ConfigType.INTEGER, "2", "Connections that read one state at a time", "1", "64")
+                .key("readers", ConfigType.INTEGER, "2", "Number of read connections per snapshot", "1", "64")
                 .build();
     }
 

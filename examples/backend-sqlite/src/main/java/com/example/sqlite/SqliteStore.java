@@ -179,7 +179,7 @@ final class SqliteStore implements BaseStore {
     @Override
     public void checkpoint(Path target) {
         if (Files.exists(target)) {
-            throw new StorageException(Kind.IO, target + ": exists already");
+            throw new StorageException(Kind.IO, target + ": already exists");
         }
         synchronized (writing) {
             try {

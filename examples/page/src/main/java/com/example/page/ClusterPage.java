@@ -16,7 +16,7 @@ public final class ClusterPage implements PagesProvider {
             <meta charset="utf-8">
             <title>{title}</title>
             <h1>{title}</h1>
-            <pre id="shown">asking ...</pre>
+            <pre id="shown">loading ...</pre>
             <script>
               const ask = path => fetch(path, {method: 'POST', body: '{}'}).then(answer => answer.json());
               const show = async () => {

@@ -27,7 +27,7 @@ public final class Trust {
      */
     public static X509ExtendedTrustManager in(List<X509Certificate> authorities) {
         if (authorities.isEmpty()) {
-            throw new IllegalArgumentException("no authority to trust");
+            throw new IllegalArgumentException("the list of trusted CA certificates is empty");
         }
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
@@ -37,7 +37,7 @@ public final class Trust {
             }
             return judge(store);
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("this Java cannot hold certificates", e);
+            throw new IllegalStateException("cannot create a trust store", e);
         }
     }
 
@@ -50,7 +50,7 @@ public final class Trust {
         try {
             return judge(null);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no authorities", e);
+            throw new IllegalStateException("cannot load the JDK's default CA certificates", e);
         }
     }
 

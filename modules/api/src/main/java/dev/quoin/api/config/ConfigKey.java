@@ -42,10 +42,10 @@ public record ConfigKey(
             throw new IllegalArgumentException("bad configuration key name: " + name);
         }
         if (range.isBounded() && !RANGED.contains(type)) {
-            throw new IllegalArgumentException("a range for a key of type " + type + ": " + name);
+            throw new IllegalArgumentException("a range is not allowed for a key of type " + type + ": " + name);
         }
         if (share != null && (type != ConfigType.BYTES || defaultText == null)) {
-            throw new IllegalArgumentException("a share of memory for a key without a size: " + name);
+            throw new IllegalArgumentException("a memory share requires a key of type BYTES: " + name);
         }
         choices = List.copyOf(choices);
         if (defaultText != null) {

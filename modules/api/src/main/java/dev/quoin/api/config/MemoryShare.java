@@ -11,7 +11,7 @@ public record MemoryShare(MemoryPart part, int divisor, boolean grows) {
     /** Checks the divisor. */
     public MemoryShare {
         if (divisor < 1) {
-            throw new IllegalArgumentException("a divisor of " + divisor);
+            throw new IllegalArgumentException("invalid memory share divisor: " + divisor);
         }
     }
 

@@ -40,7 +40,7 @@ public interface ConsensusProvider extends Provider {
      * @throws ConfigException if the engine does not support shared logs, which is the default
      */
     default ConsensusNode open(ConfigValues config, ConsensusContext context, SharedLog log) {
-        throw new ConfigException("--log would have no effect: the consensus engine " + name() + " brings its own log");
+        throw new ConfigException("--log would have no effect: the consensus engine " + name() + " has its own log");
     }
 
     /**
@@ -57,7 +57,7 @@ public interface ConsensusProvider extends Provider {
      * @throws UnsupportedOperationException without {@link ConsensusCapability#LOG_VIEW}, which is the default
      */
     default LogReader openLog(Disk disk, Path directory) {
-        throw new UnsupportedOperationException("the consensus engine " + name() + " cannot show its log");
+        throw new UnsupportedOperationException("the consensus engine " + name() + " does not support log inspection");
     }
 
     /**
@@ -74,6 +74,6 @@ public interface ConsensusProvider extends Provider {
      * @throws UnsupportedOperationException without {@link ConsensusCapability#LOG_SEED}, which is the default
      */
     default void createLog(Disk disk, Path directory, MemberIdentity identity, LogSeed seed) {
-        throw new UnsupportedOperationException("the consensus engine " + name() + " cannot begin a log from a state");
+        throw new UnsupportedOperationException("the consensus engine " + name() + " cannot create a log from an imported state");
     }
 }

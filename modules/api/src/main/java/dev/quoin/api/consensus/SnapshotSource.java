@@ -22,7 +22,7 @@ public interface SnapshotSource extends ReadableByteChannel {
      * @throws UnsupportedOperationException if the state machine does not support that format
      */
     default SnapshotSource forEtcd() {
-        throw new UnsupportedOperationException("the state machine has no snapshots for an etcd");
+        throw new UnsupportedOperationException("the state machine cannot create snapshots in etcd's format");
     }
 
     /** Returns the data that etcd expects, in addition to the log position, in the message that precedes the file. */

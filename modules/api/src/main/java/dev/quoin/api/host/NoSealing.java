@@ -12,7 +12,7 @@ final class NoSealing implements Sealing {
 
     @Override
     public Seal create(String owner) {
-        throw new IllegalStateException("nothing has to be sealed");
+        throw new IllegalStateException("encryption is disabled");
     }
 
     @Override

@@ -61,7 +61,7 @@ public interface PeerHandler {
      */
     default SnapshotReceiver snapshot(long from, PeerLanguage language, byte[] message) throws IOException {
         if (language != PeerLanguage.OWN) {
-            throw new IOException("this engine does not take snapshots of an etcd");
+            throw new IOException("this engine does not accept snapshots from etcd members");
         }
         return snapshot(from, message);
     }

@@ -91,7 +91,7 @@ public interface PeerTransport extends AutoCloseable {
         }
         try {
             source.close();
-            done.failed(new ClusterException(ClusterException.Reason.IO, "the member speaks another language"));
+            done.failed(new ClusterException(ClusterException.Reason.IO, "the member uses a different peer protocol"));
         } catch (IOException e) {
             done.failed(new ClusterException(ClusterException.Reason.IO, String.valueOf(e.getMessage()), e));
         }
@@ -107,7 +107,7 @@ public interface PeerTransport extends AutoCloseable {
      */
     default void request(URI peer, PeerRequest request, Completion<PeerResponse> done) {
         done.failed(new ClusterException(
-                ClusterException.Reason.UNSUPPORTED, "this transport does not speak the language of etcd"));
+                ClusterException.Reason.UNSUPPORTED, "this transport does not support etcd's peer protocol"));
     }
 
     /**

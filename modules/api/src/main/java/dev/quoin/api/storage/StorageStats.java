@@ -31,7 +31,7 @@ public record StorageStats(
     /** Checks that the two mandatory sizes are known. */
     public StorageStats {
         if (diskBytes < 0 || inUseBytes < 0) {
-            throw new IllegalArgumentException("a store must know its size: " + diskBytes + ", " + inUseBytes);
+            throw new IllegalArgumentException("a store must report its size: " + diskBytes + ", " + inUseBytes);
         }
     }
 }

@@ -51,7 +51,7 @@ public record ListenUrl(URI url, Scheme scheme) {
     public static ListenUrl of(URI url) {
         Scheme scheme = Scheme.of(url);
         if (scheme == null) {
-            throw new TransportException("the scheme of " + url + " is none of http, https, unix, unixs");
+            throw new TransportException("the scheme of " + url + " is not one of http, https, unix, unixs");
         }
         return new ListenUrl(url, scheme);
     }

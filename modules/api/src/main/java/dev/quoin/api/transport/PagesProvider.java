@@ -21,6 +21,6 @@ public interface PagesProvider extends ClientTransportProvider {
     @Override
     default ClientTransport open(ConfigValues config, ClientTransportContext context) {
         throw new ConfigException(
-                "--transport=" + name() + " needs a transport that speaks HTTP: add http to --transport");
+                "--transport=" + name() + " needs an HTTP transport: add http to --transport");
     }
 }

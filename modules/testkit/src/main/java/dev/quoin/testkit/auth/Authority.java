@@ -49,7 +49,7 @@ public final class Authority {
             certificate = sign(builder);
             between = List.of();
         } catch (GeneralSecurityException | CertIOException e) {
-            throw new AssertionError("this Java cannot make certificates", e);
+            throw new AssertionError("cannot create a certificate", e);
         }
     }
 

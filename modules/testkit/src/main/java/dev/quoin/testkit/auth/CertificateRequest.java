@@ -42,7 +42,7 @@ public final class CertificateRequest {
         try {
             return Authority.keys();
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("this Java cannot make keys", e);
+            throw new AssertionError("cannot generate a key pair", e);
         }
     }
 
@@ -118,7 +118,7 @@ public final class CertificateRequest {
             }
             return new IssuedCertificate(authority.sign(builder), pair.getPrivate(), authority.between());
         } catch (GeneralSecurityException | CertIOException e) {
-            throw new AssertionError("this Java cannot make certificates", e);
+            throw new AssertionError("cannot create a certificate", e);
         }
     }
 }

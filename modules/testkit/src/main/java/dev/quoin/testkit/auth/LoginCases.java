@@ -76,7 +76,7 @@ public interface LoginCases extends AuthSubject {
                 tokens.put(token, known.getValue());
             }
         }
-        assumeFalse(tokens.isEmpty(), "the provider knows no tokens");
+        assumeFalse(tokens.isEmpty(), "the provider does not support tokens");
         return launcher.start(folder.resolve("node"), provider, flags, users ? Set.copyOf(tokens.values()) : Set.of());
     }
 }

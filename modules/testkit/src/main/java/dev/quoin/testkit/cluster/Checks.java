@@ -71,7 +71,7 @@ final class Checks implements Violations {
             Membership stored = member.storedMembership();
             require(
                     status.membership().equals(stored),
-                    () -> member.name() + " uses another configuration than its store at index " + status.lastIndex()
+                    () -> member.name() + " uses a different configuration from its store at index " + status.lastIndex()
                             + ": " + describe(status.membership()) + "; stored: " + describe(stored));
         }
     }

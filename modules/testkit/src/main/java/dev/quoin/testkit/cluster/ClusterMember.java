@@ -89,7 +89,7 @@ final class ClusterMember {
     RunningMember running() {
         Process now = process;
         if (now == null) {
-            throw new IllegalStateException(name() + " does not run");
+            throw new IllegalStateException(name() + " is not running");
         }
         return now.member;
     }

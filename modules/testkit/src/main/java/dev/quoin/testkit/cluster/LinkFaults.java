@@ -25,7 +25,7 @@ final class LinkFaults {
                 side.add(member.id());
             }
         }
-        world.fault("parts "
+        world.fault("partitions "
                 + all.stream()
                         .filter(member -> side.contains(member.id()))
                         .map(ClusterMember::name)
@@ -54,7 +54,7 @@ final class LinkFaults {
 
     void lose() {
         double share = random.nextDouble() / 3;
-        world.fault("loses " + share);
+        world.fault("drops messages with probability " + share);
         world.network.setLoss(share);
         world.later(random, 1500, () -> world.network.setLoss(0));
     }
@@ -82,7 +82,7 @@ final class LinkFaults {
     }
 
     private void mendLinks() {
-        world.fault("mends the links");
+        world.fault("restores the links");
         world.network.mend();
     }
 

@@ -108,7 +108,7 @@ final class Nemesis {
     /** Removes all faults and stops injecting new ones. */
     void stop() {
         stopped = true;
-        world.fault("mends everything");
+        world.fault("removes all faults");
         links.mendAll();
         threads.mendAll();
         for (ClusterMember member : world.members) {
@@ -196,7 +196,7 @@ final class Nemesis {
         if (!member.isRunning()) {
             return;
         }
-        world.fault("lets the disk of " + member.name() + " fail");
+        world.fault("fails the disk of " + member.name());
         SimHost host = member.site().host();
         host.expectFatal(true);
         host.disk().inject((operation, path) -> {

@@ -25,7 +25,7 @@ record Reply(StatusCode code, String text, byte[] body) {
         try {
             return parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            throw new AssertionError("an answer cannot be decoded: " + e.getMessage(), e);
+            throw new AssertionError("cannot decode a response: " + e.getMessage(), e);
         }
     }
 }

@@ -143,7 +143,7 @@ final class Roster {
 
     private void retireIfRemoved(ClusterMember member) {
         if (!seats.containsKey(member.id()) && !member.isRetired()) {
-            world.trace.add("op", () -> "takes " + member.name() + " away");
+            world.trace.add("op", () -> "retires " + member.name());
             member.retire();
         }
     }

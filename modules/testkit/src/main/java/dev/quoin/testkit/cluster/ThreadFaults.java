@@ -100,7 +100,7 @@ final class ThreadFaults {
     }
 
     private void mendLinks() {
-        world.fault("mends the links");
+        world.fault("restores the links");
         world.network.mend();
     }
 

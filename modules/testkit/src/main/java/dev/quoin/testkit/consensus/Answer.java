@@ -49,7 +49,7 @@ public final class Answer<T> implements Completion<T> {
 
     private void once() {
         if (answered) {
-            throw new AssertionError("answered twice");
+            throw new AssertionError("completed twice");
         }
         answered = true;
     }

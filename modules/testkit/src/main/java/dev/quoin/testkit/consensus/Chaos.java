@@ -181,7 +181,7 @@ public final class Chaos {
             int common = Math.min(order.size(), theirs.size());
             require(
                     order.subList(0, common).equals(theirs.subList(0, common)),
-                    "member " + member.id() + " applied something else than others");
+                    "member " + member.id() + " applied different commands from the others");
             order.addAll(theirs.subList(common, theirs.size()));
         }
     }

@@ -171,7 +171,7 @@ public interface LogCases extends EngineCases {
                     .isInstanceOf(UnsupportedOperationException.class);
             return;
         }
-        assumeFalse(engine().offers(ConsensusCapability.LOG_ELSEWHERE), "the log of before is still there");
+        assumeFalse(engine().offers(ConsensusCapability.LOG_ELSEWHERE), "the previous external log still exists");
         LogSeed seed = seed(member, applied);
         removeLog(member);
         engine().provider().createLog(member.host().disk(), SimMember.DIRECTORY, identity, seed);

@@ -23,7 +23,7 @@ public interface NodeCases extends EngineCases {
     /** Skipped for an engine with an external log, because the kit cannot provide that service to a real node. */
     @Test
     default void aNodeRunsOnIt(@TempDir Path folder) {
-        assumeFalse(engine().offers(ConsensusCapability.LOG_ELSEWHERE), "somebody else keeps the log");
+        assumeFalse(engine().offers(ConsensusCapability.LOG_ELSEWHERE), "the engine uses an external log");
         NodeLauncher launcher = NodeLauncher.required();
         ConsensusProvider provider = engine().provider();
         List<String> flags = new ArrayList<>(NodeLauncher.flags(provider, engine().config()));

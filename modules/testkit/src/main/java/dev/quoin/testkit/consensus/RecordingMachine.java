@@ -214,7 +214,7 @@ public final class RecordingMachine implements StateMachine {
 
     private static void check(boolean holds, String otherwise) {
         if (!holds) {
-            throw new AssertionError("the engine broke the contract of state machines: " + otherwise);
+            throw new AssertionError("the engine violated the state machine contract: " + otherwise);
         }
     }
 

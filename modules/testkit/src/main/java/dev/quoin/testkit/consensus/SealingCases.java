@@ -81,7 +81,7 @@ public interface SealingCases extends EngineCases {
                 member.start();
                 cluster.awaitLeader();
                 assertThat(findings(member.host().disk()).isEmpty())
-                        .as("seed %d: sealed, or nothing there yet", seed)
+                        .as("seed %d: the log is encrypted or empty", seed)
                         .isEqualTo(wanted.isOn() || proposed.isEmpty());
                 proposed.addAll(propose(cluster, member, 7));
                 assertThat(SimCluster.commandsOf(member)).as("seed %d", seed).isEqualTo(proposed);
@@ -121,7 +121,7 @@ public interface SealingCases extends EngineCases {
     }
 
     private void onlyWithItsOwnLog() {
-        assumeFalse(engine().offers(ConsensusCapability.LOG_ELSEWHERE), "somebody else keeps the log");
+        assumeFalse(engine().offers(ConsensusCapability.LOG_ELSEWHERE), "the engine uses an external log");
     }
 
     private static List<String> propose(SimCluster cluster, SimMember member, int count) {

@@ -67,7 +67,7 @@ public final class SimMember {
     public ConsensusNode node() {
         ConsensusNode running = node;
         if (running == null) {
-            throw new IllegalStateException("member " + id + " does not run");
+            throw new IllegalStateException("member " + id + " is not running");
         }
         return running;
     }

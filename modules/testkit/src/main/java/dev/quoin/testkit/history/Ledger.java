@@ -116,7 +116,7 @@ public final class Ledger {
             long before = lastTerm;
             violations.require(
                     term >= before,
-                    () -> member + " applies index " + index + " of term " + term + " behind " + before);
+                    () -> member + " applies index " + index + " of term " + term + " after " + before);
             lastTerm = term;
             entries.put(index, new Entry(term, content, member));
             return true;
@@ -124,12 +124,12 @@ public final class Ledger {
         Entry known = entries.get(index);
         if (known == null) {
             String other = entries.tailMap(index).values().iterator().next().member;
-            violations.found(member + " applies index " + index + ", which " + other + " has left out");
+            violations.found(member + " applies index " + index + ", which " + other + " has skipped");
             return false;
         }
         violations.require(
                 known.term == term && Arrays.equals(known.content, content),
-                () -> member + " applies another entry at index " + index + " (term " + term + ") than " + known.member
+                () -> member + " applies a different entry at index " + index + " (term " + term + ") than " + known.member
                         + " did (term " + known.term + ")");
         return false;
     }

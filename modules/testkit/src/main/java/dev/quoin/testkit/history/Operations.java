@@ -51,7 +51,7 @@ public final class Operations {
         boolean right = changes.size() == 1
                 && isOf(request, changes.getFirst())
                 && isPrevious(request.getPrevKv(), response.hasPrevKv(), response.getPrevKv(), changes.getFirst());
-        violations.require(right, () -> "the answer to a put is wrong: " + request + response + changes);
+        violations.require(right, () -> "the response to a put is wrong: " + request + response + changes);
     }
 
     /** Checks the response to a deletion. */
@@ -62,7 +62,7 @@ public final class Operations {
             read(began, revision, request);
             violations.require(
                     ledger.store().range(span, revision).isEmpty(),
-                    () -> "a deletion found nothing where something was: " + request + response);
+                    () -> "a deletion missed existing keys: " + request + response);
             return;
         }
         wrote(began, revision, request);
@@ -72,7 +72,7 @@ public final class Operations {
                 && (!request.getPrevKv()
                         || response.getPrevKvsList()
                                 .equals(changes.stream().map(Change::previous).toList()));
-        violations.require(right, () -> "the answer to a deletion is wrong: " + request + response + changes);
+        violations.require(right, () -> "the response to a deletion is wrong: " + request + response + changes);
     }
 
     /** Checks the response to a transaction that puts distinct keys on success and reads one key on failure. */
@@ -116,13 +116,13 @@ public final class Operations {
         boolean right =
                 response.getKvsList().equals(due) && response.getCount() == all.size() && response.getMore() == limited;
         violations.require(
-                right, () -> "a range is wrong: " + request + response + " at revision " + at + ", due: " + due);
+                right, () -> "a range is wrong: " + request + response + " at revision " + at + ", expected: " + due);
     }
 
     private void wrote(long began, long revision, Object request) {
         violations.require(
                 revision > began,
-                () -> "a write of revision " + revision + " began when revision " + began + " was answered: "
+                () -> "a write of revision " + revision + " began when revision " + began + " was already acknowledged: "
                         + request);
         read(began, revision, request);
     }
@@ -136,7 +136,7 @@ public final class Operations {
     private void check(long began, long revision, Object request) {
         violations.require(
                 revision >= began && revision <= ledger.store().revision(),
-                () -> "an answer of revision " + revision + " to a request that began at " + began + " and ended at "
+                () -> "a response at revision " + revision + " to a request that began at " + began + " and ended at "
                         + ledger.store().revision() + ": " + request);
     }
 

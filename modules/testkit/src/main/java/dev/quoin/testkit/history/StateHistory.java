@@ -38,7 +38,7 @@ public final class StateHistory {
         Seen before = known.putIfAbsent(key, seen);
         violations.require(
                 before == null || before.digest == seen.digest,
-                () -> seen.member + " has another " + what + " than " + before.member + ": "
+                () -> seen.member + " has a different " + what + " than " + before.member + ": "
                         + Long.toHexString(seen.digest) + ", " + Long.toHexString(before.digest));
     }
 }

@@ -85,14 +85,14 @@ public final class WatchHistory {
     private void through(long revision, List<Event> got) {
         violations.require(
                 revision <= ledger.store().revision(),
-                () -> name + " was told of revision " + revision + ", which nobody has applied");
+                () -> name + " received revision " + revision + ", which no member has applied");
         List<Change> wanted = expected(revision);
         for (int i = 0; i < Math.max(got.size(), wanted.size()); i++) {
             if (i >= got.size()) {
-                violations.found(name + " was told nothing of: " + wanted.get(i) + " (up to " + revision + ", from "
+                violations.found(name + " missed an event: " + wanted.get(i) + " (up to " + revision + ", from "
                         + next + ")");
             } else if (i >= wanted.size() || !isSame(wanted.get(i), got.get(i))) {
-                violations.found(name + " got " + show(got.get(i)) + " where due was "
+                violations.found(name + " got " + show(got.get(i)) + " but expected "
                         + (i < wanted.size() ? wanted.get(i) : "nothing") + " (from " + next + ")");
             } else {
                 continue;
@@ -132,6 +132,6 @@ public final class WatchHistory {
         return "revision " + event.getKv().getModRevision() + " " + event.getType() + " "
                 + event.getKv().getKey().toStringUtf8() + " = "
                 + event.getKv().getValue().toStringUtf8()
-                + (event.hasPrevKv() ? " with its version before" : "");
+                + (event.hasPrevKv() ? " with its previous version" : "");
     }
 }

@@ -108,7 +108,7 @@ final class FileNames {
             throw new NoSuchFileException(from.toString());
         }
         if (!folderOf(from).equals(folderOf(to))) {
-            throw new IOException(from + ": cannot be renamed into another folder");
+            throw new IOException(from + ": cannot be moved to another directory");
         }
         change(folderOf(from), from, to, node);
     }

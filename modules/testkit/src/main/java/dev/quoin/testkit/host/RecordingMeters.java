@@ -22,7 +22,7 @@ public final class RecordingMeters implements Meters {
     public double value(String figure) {
         DoubleSupplier found = figures.get(figure);
         if (found == null) {
-            throw new AssertionError("no figure " + figure + "; there are " + figures.keySet());
+            throw new AssertionError("no metric " + figure + "; available: " + figures.keySet());
         }
         return found.getAsDouble();
     }
@@ -45,7 +45,7 @@ public final class RecordingMeters implements Meters {
         figures.put(figure(name, labels), sum::sum);
         return amount -> {
             if (amount < 0) {
-                throw new IllegalArgumentException(name + " cannot shrink by " + amount);
+                throw new IllegalArgumentException(name + " cannot decrease by " + amount);
             }
             sum.add(amount);
         };

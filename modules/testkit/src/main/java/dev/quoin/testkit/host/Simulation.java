@@ -112,11 +112,11 @@ public final class Simulation {
 
     private boolean run(BooleanSupplier until, long end) {
         if (running != null) {
-            throw new IllegalStateException("run from within the simulation");
+            throw new IllegalStateException("cannot run the simulation from one of its tasks");
         }
         for (long steps = 0; !until.getAsBoolean(); steps++) {
             if (steps > MAX_STEPS_PER_RUN) {
-                throw new AssertionError("seed " + seed + ": no end in sight at " + now + " ns");
+                throw new AssertionError("seed " + seed + ": step limit exceeded at " + now + " ns");
             }
             if (!step(end)) {
                 return until.getAsBoolean();

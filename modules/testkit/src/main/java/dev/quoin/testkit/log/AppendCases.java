@@ -64,7 +64,7 @@ interface AppendCases extends LogCases {
             long before = last;
             for (Map.Entry<String, Reply<Long>> append : underWay.entrySet()) {
                 long position = append.getValue().result();
-                assertThat(position).as("the position of what began later").isGreaterThan(before);
+                assertThat(position).as("the position of the later append").isGreaterThan(before);
                 acknowledged.put(append.getKey(), position);
                 last = Math.max(last, position);
             }

@@ -80,8 +80,8 @@ public final class LogHarness implements AutoCloseable {
         List<String> found = new ArrayList<>();
         for (long at = after; at < last; ) {
             LogBatch batch = read(log, at);
-            assertThat(batch.first()).as("a gap behind position %d", at).isEqualTo(at + 1);
-            assertThat(batch.records()).as("what was read behind %d", at).isNotEmpty();
+            assertThat(batch.first()).as("a gap after position %d", at).isEqualTo(at + 1);
+            assertThat(batch.records()).as("the records read after %d", at).isNotEmpty();
             batch.records().forEach(record -> found.add(new String(record, UTF_8)));
             at += batch.records().size();
         }

@@ -66,7 +66,7 @@ public final class MemoryLog {
         if (known > end()) {
             throw new ClusterException(
                     Reason.CORRUPT,
-                    "the log in memory ends at " + end() + ", and held " + known + " before: it has lost records");
+                    "the in-memory log ends at " + end() + ", and held " + known + " before: it has lost records");
         }
     }
 
@@ -105,7 +105,7 @@ public final class MemoryLog {
         private volatile boolean closed;
 
         private ClusterException stopped() {
-            return new ClusterException(Reason.STOPPED, "the log in memory is closed");
+            return new ClusterException(Reason.STOPPED, "the in-memory log is closed");
         }
 
         @Override

@@ -23,7 +23,7 @@ public final class MemoryLogProvider implements SharedLogProvider {
 
     @Override
     public String description() {
-        return "A log in the memory of one process, for tests";
+        return "An in-memory log within one process, for tests";
     }
 
     @Override

@@ -18,7 +18,7 @@ interface ReadCases extends LogCases {
             Reply<LogBatch> reply = new Reply<>();
             reader.read(i, 1000, reply);
             assertThat(reply.isAnswered())
-                    .as("answered before anything was there")
+                    .as("the read completed while the log was empty")
                     .isFalse();
             LogHarness.append(writer, "r" + i);
             assertThat(reply.result().first()).isEqualTo(i + 1);

@@ -15,14 +15,14 @@ final class Reply<T> implements Completion<T> {
     @Override
     public void done(T result) {
         if (!answer.complete(result)) {
-            throw new AssertionError("answered twice");
+            throw new AssertionError("completed twice");
         }
     }
 
     @Override
     public void failed(ClusterException cause) {
         if (!answer.completeExceptionally(cause)) {
-            throw new AssertionError("answered twice", cause);
+            throw new AssertionError("completed twice", cause);
         }
     }
 
@@ -37,7 +37,7 @@ final class Reply<T> implements Completion<T> {
         } catch (ExecutionException e) {
             throw new AssertionError(String.valueOf(e.getCause()), e.getCause());
         } catch (TimeoutException e) {
-            throw new AssertionError("no answer within " + PATIENCE_SECONDS + " s", e);
+            throw new AssertionError("no response within " + PATIENCE_SECONDS + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);
@@ -47,7 +47,7 @@ final class Reply<T> implements Completion<T> {
     /** Returns the call's failure, or fails the test if the call succeeded. */
     ClusterException failure() {
         try {
-            throw new AssertionError("it did not fail: " + result());
+            throw new AssertionError("expected a failure, but got: " + result());
         } catch (AssertionError e) {
             if (e.getCause() instanceof ClusterException failure) {
                 if (failure.getMessage() == null || failure.getMessage().contains("\n")) {

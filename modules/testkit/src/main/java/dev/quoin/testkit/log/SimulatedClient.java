@@ -68,7 +68,7 @@ final class SimulatedClient implements SharedLog {
 
         /** Drops the response, so that the client times out. */
         void lost() {
-            agent.schedule(PATIENCE, () -> failed(Reason.TIMEOUT, "the log did not answer"));
+            agent.schedule(PATIENCE, () -> failed(Reason.TIMEOUT, "the log did not respond"));
         }
 
         void failed(Reason reason, String why) {
@@ -82,7 +82,7 @@ final class SimulatedClient implements SharedLog {
 
     private <T> @Nullable Request<T> begin(Completion<T> done) {
         if (closed) {
-            done.failed(new ClusterException(Reason.STOPPED, "the way to the log is closed"));
+            done.failed(new ClusterException(Reason.STOPPED, "the log client is closed"));
             return null;
         }
         return new Request<>(done);
@@ -96,7 +96,7 @@ final class SimulatedClient implements SharedLog {
                 if (reached.getAsBoolean()) {
                     arrive(known, List.copyOf(records), request);
                 } else {
-                    request.failed(Reason.IO, "the log is not reached");
+                    request.failed(Reason.IO, "the log is unreachable");
                 }
             });
         }
@@ -143,7 +143,7 @@ final class SimulatedClient implements SharedLog {
         if (reached.getAsBoolean()) {
             agent.schedule(PATIENCE, () -> watch(request));
         } else {
-            request.failed(Reason.IO, "the log is not reached");
+            request.failed(Reason.IO, "the log is unreachable");
         }
     }
 
@@ -155,7 +155,7 @@ final class SimulatedClient implements SharedLog {
                 if (reached.getAsBoolean()) {
                     log.trim(upTo, request);
                 } else {
-                    request.failed(Reason.IO, "the log is not reached");
+                    request.failed(Reason.IO, "the log is unreachable");
                 }
             });
         }
@@ -166,7 +166,7 @@ final class SimulatedClient implements SharedLog {
         if (!closed) {
             closed = true;
             agent.close();
-            List.copyOf(open).forEach(request -> request.failed(Reason.STOPPED, "the way to the log is closed"));
+            List.copyOf(open).forEach(request -> request.failed(Reason.STOPPED, "the log client is closed"));
         }
     }
 

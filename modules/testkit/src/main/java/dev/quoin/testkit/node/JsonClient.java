@@ -40,7 +40,7 @@ public final class JsonClient implements AutoCloseable {
     public String get(String key) {
         HttpResponse<String> answer = post("/v3/kv/range", "{\"key\":\"" + base64(key) + "\"}");
         if (answer.statusCode() != OK) {
-            throw new AssertionError("the node answers " + answer.statusCode() + ": " + answer.body());
+            throw new AssertionError("the node responded with " + answer.statusCode() + ": " + answer.body());
         }
         Matcher value = VALUE.matcher(answer.body());
         return value.find() ? new String(Base64.getDecoder().decode(value.group(1)), StandardCharsets.UTF_8) : "";
@@ -55,7 +55,7 @@ public final class JsonClient implements AutoCloseable {
                     (headers.length == 0 ? request : request.headers(headers)).build(),
                     HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
-            throw new AssertionError("the node does not answer", e);
+            throw new AssertionError("the node does not respond", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);

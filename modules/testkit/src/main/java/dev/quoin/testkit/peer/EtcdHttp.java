@@ -67,7 +67,7 @@ public final class EtcdHttp implements Closeable {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0) {
-                throw new EOFException("the other side has ended the connection");
+                throw new EOFException("the peer closed the connection");
             }
             line.write(next);
         }
@@ -84,7 +84,7 @@ public final class EtcdHttp implements Closeable {
         for (int length = chunk(); length > 0; length = chunk()) {
             byte[] part = in.readNBytes(length);
             if (part.length < length) {
-                throw new EOFException("a body that ends early");
+                throw new EOFException("truncated body");
             }
             body.writeBytes(part);
             line();

@@ -70,7 +70,7 @@ public abstract class EtcdLanguageConformance {
         long end = System.nanoTime() + PATIENCE;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new AssertionError("it never came: " + what);
+                throw new AssertionError("timed out waiting for: " + what);
             }
             Thread.onSpinWait();
             Thread.yield();
@@ -81,7 +81,7 @@ public abstract class EtcdLanguageConformance {
     private Running quoin() {
         Running quoin = harness.start(CLUSTER, 1);
         quoin.transport().setPeer(ETCD, List.of(etcd.url()));
-        until("that it is an etcd", () -> quoin.transport().language(ETCD) == PeerLanguage.ETCD);
+        until("detection of the etcd peer", () -> quoin.transport().language(ETCD) == PeerLanguage.ETCD);
         return quoin;
     }
 
@@ -98,7 +98,7 @@ public abstract class EtcdLanguageConformance {
             assertThat(accepted.header("x-server-version")).matches("3\\.\\d+\\.\\d+");
             assertThat(appends.head().status()).isEqualTo(200);
             byte[] append = message(MessageType.MsgApp).setIndex(5).build().toByteArray();
-            until("that both streams are open", () -> quoin.transport().activeNanos(ETCD) >= 0);
+            until("both streams to open", () -> quoin.transport().activeNanos(ETCD) >= 0);
             quoin.transport().send(ETCD, Lane.URGENT, PeerLanguage.ETCD, List.of(HEARTBEAT));
             quoin.transport()
                     .send(
@@ -221,7 +221,7 @@ public abstract class EtcdLanguageConformance {
     void aMemberThatWasRemovedIsToldByAnEtcdToo() throws Exception {
         etcd.refusal = "410 Gone";
         Running quoin = quoin();
-        PeerHarness.next(quoin.told().removals, "that it was removed");
+        PeerHarness.next(quoin.told().removals, "the removal notification");
     }
 
     @Test
@@ -229,7 +229,7 @@ public abstract class EtcdLanguageConformance {
         Running quoin = harness.start(CLUSTER, 1);
         try (EtcdHttp stream = etcd.dial(quoin.url(), "message", 1)) {
             assertThat(stream.head().status()).isEqualTo(200);
-            EtcdHttp read = PeerHarness.next(etcd.messages, "that it is dialled back");
+            EtcdHttp read = PeerHarness.next(etcd.messages, "the dial-back");
             read.write(sized(HEARTBEAT));
             PeerHarness.next(quoin.told().ofEtcds, "a message");
         }
@@ -277,7 +277,7 @@ public abstract class EtcdLanguageConformance {
             early.write("POST /raft/snapshot HTTP/1.1", headers);
             early.write(Arrays.copyOf(body, 50_000));
         }
-        assertThat(PeerHarness.next(quoin.told().snapshots, "that it broke")).isEqualTo("head broken");
+        assertThat(PeerHarness.next(quoin.told().snapshots, "the snapshot abort")).isEqualTo("head broken");
     }
 
     /** The transport switches protocols automatically, in either direction. */

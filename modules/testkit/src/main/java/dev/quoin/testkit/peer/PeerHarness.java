@@ -87,7 +87,7 @@ public final class PeerHarness implements AutoCloseable {
         long until = System.nanoTime() + PATIENCE.toNanos();
         while (!from.transport.send(to.id, lane, List.of(message))) {
             if (System.nanoTime() - until > 0) {
-                throw new AssertionError("no message was taken for " + to.url);
+                throw new AssertionError("no message was accepted for " + to.url);
             }
             Thread.onSpinWait();
             Thread.yield();
@@ -97,7 +97,7 @@ public final class PeerHarness implements AutoCloseable {
     static <T> T next(BlockingQueue<T> queue, String what) throws InterruptedException {
         T found = queue.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         if (found == null) {
-            throw new AssertionError("it never came: " + what);
+            throw new AssertionError("timed out waiting for: " + what);
         }
         return found;
     }

@@ -70,7 +70,7 @@ public interface PeerMessageCases extends PeerCases {
             PeerHarness.next(two.told().messages, "a message");
         }
         two.transport().close();
-        assertThat(PeerHarness.next(one.told().unreachable, "that it is gone")).isEqualTo(2L);
+        assertThat(PeerHarness.next(one.told().unreachable, "the disconnect notification")).isEqualTo(2L);
         Running again = harness().start(CLUSTER, 2, two.url());
         // An accepted message may still be lost with the old connection, so resend until it arrives.
         byte @Nullable [] arrived = null;
@@ -108,7 +108,7 @@ public interface PeerMessageCases extends PeerCases {
         }
         // A URL set later takes precedence over the advertised one.
         one.transport().setPeer(2, List.of(PeerHarness.freeUrl()));
-        assertThat(PeerHarness.next(one.told().unreachable, "that it is not there"))
+        assertThat(PeerHarness.next(one.told().unreachable, "the unreachable notification"))
                 .isEqualTo(2L);
     }
 
@@ -120,7 +120,7 @@ public interface PeerMessageCases extends PeerCases {
         two.knows(one);
         PeerHarness.sendUntilTaken(two, one, Lane.URGENT, bytes("x"));
         one.transport().removePeer(2);
-        PeerHarness.next(two.told().removals, "that it was removed");
+        PeerHarness.next(two.told().removals, "the removal notification");
         assertThat(one.transport().send(2, Lane.URGENT, List.of(bytes("x")))).isFalse();
     }
 

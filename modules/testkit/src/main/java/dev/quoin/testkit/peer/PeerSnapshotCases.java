@@ -41,7 +41,7 @@ public interface PeerSnapshotCases extends PeerCases {
         two.told().refusesSnapshots = true;
         BytesSource source = new BytesSource(new byte[SNAPSHOT_BYTES]);
         assertThatThrownBy(() -> send(one, source).get(30, TimeUnit.SECONDS)).hasMessageContaining("no room");
-        assertThat(PeerHarness.next(two.told().snapshots, "that it broke")).isEqualTo("head broken");
+        assertThat(PeerHarness.next(two.told().snapshots, "the snapshot abort")).isEqualTo("head broken");
         assertThat(source.closed).isTrue();
     }
 

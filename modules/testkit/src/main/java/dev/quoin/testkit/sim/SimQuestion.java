@@ -29,10 +29,10 @@ final class SimQuestion {
         Long to = network.memberAt(peer);
         PeerHandler there = to == null ? null : asker.receiver(to);
         if (to == null || there == null) {
-            later(() -> fail("nobody can be reached at " + peer));
+            later(() -> fail("no member is reachable at " + peer));
             return;
         }
-        network.simulation().after(PATIENCE, () -> fail("no answer from " + peer));
+        network.simulation().after(PATIENCE, () -> fail("no response from " + peer));
         if (!network.losesNext()) {
             later(() -> deliver(to, there, method, request));
         }

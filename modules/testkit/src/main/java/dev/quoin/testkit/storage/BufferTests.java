@@ -89,7 +89,7 @@ public interface BufferTests extends StorageFixture {
         assertThat(Records.text(value)).as("the value, after get()").isEqualTo(value(i));
         assertThat(got).isNotNull();
         assertThat(Records.text(got))
-                .as("what get() gave, after moves of a cursor")
+                .as("the result of get(), after cursor moves")
                 .isEqualTo(value(i));
         cursor.key();
         assertThat(Records.text(value)).as("the value, after key()").isEqualTo(value(i));

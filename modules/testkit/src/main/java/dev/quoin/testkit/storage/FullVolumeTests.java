@@ -68,7 +68,7 @@ public interface FullVolumeTests extends StorageFixture {
                 }
                 filling.check(backend);
                 assertThat(filling.last - index)
-                        .as("mebibytes taken in round " + round)
+                        .as("MiB accepted in round " + round)
                         .isGreaterThan(MEGABYTES / 5);
                 index = filling.delete(backend);
                 long deadline = System.nanoTime() + PATIENCE.toNanos();

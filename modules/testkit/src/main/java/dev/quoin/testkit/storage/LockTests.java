@@ -43,7 +43,7 @@ public interface LockTests extends StorageFixture {
             assertLocked();
             try (ChildJvm child = ChildJvm.start(CrashChild.class, CrashChild.arguments(this, 1))) {
                 assertThat(child.read())
-                        .as("what another process says of the store")
+                        .as("the result of opening the store in another process")
                         .isNull();
             }
             Records.commit(backend, 1, ONE, "k", "v");

@@ -29,7 +29,7 @@ public final class Records {
             return null;
         }
         if (buffer.position() != 0) {
-            throw new AssertionError("a buffer that is handed out begins at " + buffer.position() + ", not at 0");
+            throw new AssertionError("a returned buffer starts at " + buffer.position() + ", not at 0");
         }
         byte[] bytes = new byte[buffer.limit()];
         buffer.get(0, bytes);

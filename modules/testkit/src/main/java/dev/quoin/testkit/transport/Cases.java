@@ -55,7 +55,7 @@ public interface Cases {
         byte[] answer = call.read();
         assertThat(answer == null ? call.outcome() : OK).isEqualTo(OK);
         assertThat(Arrays.equals(answer, request))
-                .as("the answer is the request")
+                .as("the response echoes the request")
                 .isTrue();
         assertThat(call.outcome()).isEqualTo(OK);
     }

@@ -64,7 +64,7 @@ class LeaseAndStateTest {
         states.state("m2", 8, 9);
         assertThat(fed.found).isEmpty();
         states.state("m3", 4, 8);
-        assertThat(fed.found).singleElement().asString().contains("m3 has another state after index 4 than m1");
+        assertThat(fed.found).singleElement().asString().contains("m3 has a different state after index 4 than m1");
     }
 
     @Test
@@ -74,7 +74,7 @@ class LeaseAndStateTest {
         states.hash("m2", hash(6, 2, 3));
         assertThat(fed.found).isEmpty();
         states.hash("m2", hash(5, 2, 4));
-        assertThat(fed.found).singleElement().asString().contains("m2 has another hash of revision 5 compacted at 2");
+        assertThat(fed.found).singleElement().asString().contains("m2 has a different hash of revision 5 compacted at 2");
     }
 
     private static HashKVResponse hash(long revision, long compacted, int hash) {

@@ -30,14 +30,14 @@ class LedgerTest {
     void detectsConflictingEntryAtIndex() {
         ledger.command("m1", 1, 1, Fed.request(Fed.put("a", "1")).toByteArray());
         ledger.command("m2", 1, 1, Fed.request(Fed.put("a", "2")).toByteArray());
-        assertThat(fed.found).singleElement().asString().contains("m2 applies another entry at index 1");
+        assertThat(fed.found).singleElement().asString().contains("m2 applies a different entry at index 1");
     }
 
     @Test
     void detectsConflictingTermAtIndex() {
         ledger.command("m1", 1, 1, new byte[0]);
         ledger.command("m2", 1, 2, new byte[0]);
-        assertThat(fed.found).singleElement().asString().contains("another entry at index 1 (term 2)");
+        assertThat(fed.found).singleElement().asString().contains("a different entry at index 1 (term 2)");
     }
 
     @Test
@@ -73,14 +73,14 @@ class LedgerTest {
     void detectsIndexSkippedByOnlyOneMember() {
         ledger.command("m1", 2, 1, new byte[0]);
         ledger.command("m2", 1, 1, new byte[0]);
-        assertThat(fed.found).containsExactly("m2 applies index 1, which m1 has left out");
+        assertThat(fed.found).containsExactly("m2 applies index 1, which m1 has skipped");
     }
 
     @Test
     void detectsDecreasingTerm() {
         ledger.command("m1", 1, 2, new byte[0]);
         ledger.command("m1", 2, 1, new byte[0]);
-        assertThat(fed.found).containsExactly("m1 applies index 2 of term 1 behind 2");
+        assertThat(fed.found).containsExactly("m1 applies index 2 of term 1 after 2");
     }
 
     @Test

@@ -61,13 +61,13 @@ class OperationsTest {
     void detectsLostPut() {
         fed.puts("b");
         operations.put(1, Fed.put("a", "lost"), putAt(2));
-        assertThat(fed.found).singleElement().asString().contains("the answer to a put is wrong");
+        assertThat(fed.found).singleElement().asString().contains("the response to a put is wrong");
     }
 
     @Test
     void detectsPutAtUnappliedRevision() {
         operations.put(1, Fed.put("a", "v2"), putAt(2));
-        assertThat(fed.found).anyMatch(text -> text.contains("an answer of revision 2"));
+        assertThat(fed.found).anyMatch(text -> text.contains("a response at revision 2"));
     }
 
     @Test
@@ -76,7 +76,7 @@ class OperationsTest {
         PutRequest put = Fed.put("a", "v3").toBuilder().setPrevKv(true).build();
         operations.put(1, put, putAt(3));
         operations.put(1, put, putAt(3).toBuilder().setPrevKv(fed.version(3)).build());
-        assertThat(fed.found).hasSize(2).allMatch(text -> text.contains("the answer to a put is wrong"));
+        assertThat(fed.found).hasSize(2).allMatch(text -> text.contains("the response to a put is wrong"));
     }
 
     @Test
@@ -95,7 +95,7 @@ class OperationsTest {
         assertThat(fed.found)
                 .singleElement()
                 .asString()
-                .contains("an answer of revision 2 to a request that began at 3");
+                .contains("a response at revision 2 to a request that began at 3");
     }
 
     @Test

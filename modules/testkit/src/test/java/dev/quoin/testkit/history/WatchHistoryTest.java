@@ -34,7 +34,7 @@ class WatchHistoryTest {
     void detectsMissingEvent() {
         fed.puts("a", "b", "a");
         watch.received(events(event(2), event(4)));
-        assertThat(fed.found).singleElement().asString().contains("revision 4").contains("due was revision 3");
+        assertThat(fed.found).singleElement().asString().contains("revision 4").contains("expected revision 3");
     }
 
     @Test
@@ -56,7 +56,7 @@ class WatchHistoryTest {
     void detectsEventOutsideWatchedRange() {
         fed.puts("x");
         watch.received(events(event(2)));
-        assertThat(fed.found).singleElement().asString().contains("due was nothing");
+        assertThat(fed.found).singleElement().asString().contains("expected nothing");
     }
 
     @Test
@@ -69,20 +69,20 @@ class WatchHistoryTest {
                 .build());
         watch.received(events(event(2), event(3)));
         watch.received(events(deletion(4)));
-        assertThat(fed.found).singleElement().asString().contains("was told nothing of: revision 4 deletes b");
+        assertThat(fed.found).singleElement().asString().contains("missed an event: revision 4 deletes b");
     }
 
     @Test
     void detectsProgressAheadOfEvent() {
         fed.puts("a");
         watch.received(progress(2));
-        assertThat(fed.found).singleElement().asString().contains("was told nothing of: revision 2");
+        assertThat(fed.found).singleElement().asString().contains("missed an event: revision 2");
     }
 
     @Test
     void detectsUnappliedRevision() {
         watch.received(progress(2));
-        assertThat(fed.found).singleElement().asString().contains("which nobody has applied");
+        assertThat(fed.found).singleElement().asString().contains("which no member has applied");
     }
 
     @Test

@@ -77,7 +77,7 @@ final class CoreUnderTest implements AutoCloseable {
 
             @Override
             public Staged stage() {
-                throw new UnsupportedOperationException("a member alone gets no snapshots");
+                throw new UnsupportedOperationException("a single member receives no snapshots");
             }
         };
     }

@@ -162,7 +162,7 @@ final class Trio implements AutoCloseable {
 
         @Override
         public Staged stage() {
-            throw new UnsupportedOperationException("nobody falls that far behind here");
+            throw new UnsupportedOperationException("no member needs a snapshot in this test");
         }
 
         private NodeConfig config() {

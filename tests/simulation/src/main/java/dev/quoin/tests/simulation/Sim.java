@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "quoin sim",
         sortOptions = false,
-        description = "Simulates clusters under faults, one for each seed, and checks what they promise.")
+        description = "Simulates clusters under faults, one for each seed, and checks their guarantees.")
 public final class Sim implements Callable<Integer> {
     private static final int TRACE_LINES = 400;
 
@@ -34,10 +34,10 @@ public final class Sim implements Callable<Integer> {
             description = "Shows this help.")
     private boolean help;
 
-    @Option(names = "--seeds", paramLabel = "N", description = "How many seeds (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds = 100;
 
-    @Option(names = "--first-seed", paramLabel = "S", description = "The first of them (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--first-seed", paramLabel = "S", description = "The first seed (default: ${DEFAULT-VALUE}).")
     private long first = 1;
 
     @Option(
@@ -50,7 +50,7 @@ public final class Sim implements Callable<Integer> {
     @Option(
             names = "--threads",
             paramLabel = "T",
-            description = "How many run at once (default: one for each processor).")
+            description = "Number of parallel runs (default: one for each processor).")
     private int threads = Runtime.getRuntime().availableProcessors();
 
     @Option(names = "--trace", description = "Prints the trace of every seed, not only of those with a violation.")
@@ -59,7 +59,7 @@ public final class Sim implements Callable<Integer> {
     @Option(
             names = "--trace-lines",
             paramLabel = "L",
-            description = "How much of a trace is shown (default: ${DEFAULT-VALUE}).")
+            description = "Number of trace lines to print (default: ${DEFAULT-VALUE}).")
     private int traceLines = TRACE_LINES;
 
     @Spec

@@ -83,7 +83,7 @@ final class MemoryCursor implements Cursor {
     private Tree here() {
         checkOpen();
         if (at == null) {
-            throw new IllegalStateException("the cursor stands on no record");
+            throw new IllegalStateException("cursor is not positioned");
         }
         return at;
     }

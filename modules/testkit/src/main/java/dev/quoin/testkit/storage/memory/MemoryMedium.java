@@ -38,7 +38,7 @@ public final class MemoryMedium {
     synchronized void copy(MemoryState state, Path target) {
         Path directory = target.toAbsolutePath().normalize();
         if (stores.containsKey(directory)) {
-            throw new StorageException(StorageException.Kind.IO, directory + ": exists already");
+            throw new StorageException(StorageException.Kind.IO, directory + ": already exists");
         }
         stores.put(directory, new MemoryStore(directory, state));
     }

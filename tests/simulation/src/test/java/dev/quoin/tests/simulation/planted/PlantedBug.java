@@ -25,7 +25,7 @@ final class PlantedBug {
         String apply(String source) {
             int at = source.indexOf(fragment);
             if (at < 0 || source.indexOf(fragment, at + 1) >= 0) {
-                throw new AssertionError(file + " does not hold exactly once: " + fragment);
+                throw new AssertionError(file + " must contain this fragment exactly once: " + fragment);
             }
             return source.replace(fragment, replacement);
         }

@@ -22,7 +22,7 @@ class PlantedBugsTest {
     @Test
     void acknowledgedBeforeSynced() {
         find(
-                PlantedBug.of("what is acknowledged is synced only with what comes next")
+                PlantedBug.of("acknowledged entries are synced only with the next batch")
                         .inConsensus("runtime/log/LogWriter", "log.flush(true);", "log.flush(false);")
                         .inConsensus(
                                 "runtime/log/LogWriter",
@@ -34,7 +34,7 @@ class PlantedBugsTest {
     @Test
     void revisionUsedTwice() {
         find(
-                PlantedBug.of("of a batch of several revisions the last one is not noted")
+                PlantedBug.of("the last revision of a multi-revision batch is not recorded")
                         .inCore("store/Store", "if (!revisions.isEmpty()) {", "if (revisions.size() == 1) {"),
                 "");
     }
@@ -42,7 +42,7 @@ class PlantedBugsTest {
     @Test
     void unstableEntryApplied() {
         find(
-                PlantedBug.of("what others have made durable is applied here before it is durable here")
+                PlantedBug.of("a committed entry is applied before it is durable locally")
                         .inConsensus(
                                 "algorithm/log/Applying",
                                 "return unstableToo ? log.committed() : Math.min(log.committed(), log.stableIndex());",
@@ -53,7 +53,7 @@ class PlantedBugsTest {
     @Test
     void leaseEndedByFollower() {
         find(
-                PlantedBug.of("one who led once goes on ending leases")
+                PlantedBug.of("a former leader keeps expiring leases")
                         .inCore(
                                 "node/AppliedEvents",
                                 "storage.lessor.leading(leaderId == ownId);",
@@ -64,7 +64,7 @@ class PlantedBugsTest {
     @Test
     void eventSkippedOnCatchUp() {
         find(
-                PlantedBug.of("a watch that catches up leaves one revision out between two stretches")
+                PlantedBug.of("a watch that catches up skips one revision between two batches")
                         .inCore(
                                 "watch/CatchUp",
                                 "member.next = Math.max(member.next, through + 1);",
@@ -122,7 +122,7 @@ class PlantedBugsTest {
                 PlantedBug.of("a membership change alters the configuration of a later snapshot")
                         .inConsensus("runtime/RaftDriver", " && decision.index() > restoredIndex", ""),
                 Scenario.OVERTAKING_SNAPSHOTS,
-                "another configuration");
+                "a different configuration");
     }
 
     @Test
@@ -131,7 +131,7 @@ class PlantedBugsTest {
                 PlantedBug.of("a sole voter reads without a barrier while it promotes a learner")
                         .inConsensus("runtime/PublishedStatus", " && !node.hasPendingConfChange()", ""),
                 Scenario.SOLE_VOTER,
-                "an answer of revision");
+                "a response at revision");
     }
 
     @Test
