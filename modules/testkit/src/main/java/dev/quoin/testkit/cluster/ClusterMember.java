@@ -25,7 +25,7 @@ final class ClusterMember {
     private final MemberSite site;
     private final Opener opener;
     private final RandomGenerator random;
-    private @Nullable Process process;
+    private @Nullable MemberProcess process;
     private @Nullable StateMachine machine;
     private boolean retired;
     private boolean paused;
@@ -36,14 +36,14 @@ final class ClusterMember {
     }
 
     /** The state of a member that is lost when its process exits. */
-    private static final class Process {
+    private static final class MemberProcess {
         final RunningMember member;
         final Agent loop;
         final Set<SimCall> calls = new LinkedHashSet<>();
         long seenRevision = 1;
         boolean ready;
 
-        Process(RunningMember member, Agent loop) {
+        MemberProcess(RunningMember member, Agent loop) {
             this.member = member;
             this.loop = loop;
         }
@@ -72,7 +72,7 @@ final class ClusterMember {
     }
 
     boolean isReady() {
-        Process now = process;
+        MemberProcess now = process;
         return now != null && now.ready && isRunning();
     }
 
@@ -87,7 +87,7 @@ final class ClusterMember {
 
     /** Returns the running process. */
     RunningMember running() {
-        Process now = process;
+        MemberProcess now = process;
         if (now == null) {
             throw new IllegalStateException(name() + " is not running");
         }
@@ -109,7 +109,7 @@ final class ClusterMember {
             kill();
         }
         RunningMember member = opener.open(site);
-        Process started = new Process(member, site.host().startAgent(LOOP, LOOP_INBOX, () -> {}));
+        MemberProcess started = new MemberProcess(member, site.host().startAgent(LOOP, LOOP_INBOX, () -> {}));
         process = started;
         member.whenReady(() -> started.ready = true);
         member.start();
@@ -159,7 +159,7 @@ final class ClusterMember {
     private void gone() {
         paused = false;
         site.network().disconnect(id());
-        Process ended = process;
+        MemberProcess ended = process;
         process = null;
         if (ended != null) {
             for (SimCall call : ended.calls.toArray(SimCall[]::new)) {
@@ -178,7 +178,7 @@ final class ClusterMember {
 
     /** Records that a client saw a revision in a response from the given process. */
     void saw(Object of, long revision) {
-        Process now = process;
+        MemberProcess now = process;
         if (now != null && now == of) {
             now.seenRevision = Math.max(now.seenRevision, revision);
         }
@@ -192,7 +192,7 @@ final class ClusterMember {
 
     /** Calls a unary method. */
     void call(EtcdMethods method, Message request, Consumer<Reply> reply) {
-        Process to = process;
+        MemberProcess to = process;
         if (to == null) {
             reply.accept(new Reply(StatusCode.UNAVAILABLE, "connection refused", new byte[0]));
             return;
@@ -212,7 +212,7 @@ final class ClusterMember {
     /** Opens a stream. Returns null if no process is running. */
     @Nullable
     SimCall stream(EtcdMethods method, Consumer<byte[]> messages, Consumer<Reply> end) {
-        Process to = process;
+        MemberProcess to = process;
         if (to == null) {
             return null;
         }
@@ -228,7 +228,7 @@ final class ClusterMember {
         return call;
     }
 
-    private static ApiMethod method(Process process, EtcdMethods method) {
+    private static ApiMethod method(MemberProcess process, EtcdMethods method) {
         ApiMethod found = process.member.api().method(method.path());
         if (found == null) {
             throw new IllegalStateException("no method " + method.path());
@@ -236,7 +236,7 @@ final class ClusterMember {
         return found;
     }
 
-    private static void execute(Process process, Runnable task) {
+    private static void execute(MemberProcess process, Runnable task) {
         // If the process has exited or its inbox is full, the task is dropped and the client times out.
         process.loop.offer(task);
     }

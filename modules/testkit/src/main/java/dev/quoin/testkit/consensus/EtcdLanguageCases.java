@@ -34,7 +34,7 @@ public interface EtcdLanguageCases extends EngineCases {
     default void linksChangeTheirLanguageWhileClientsWrite() {
         SimCluster cluster = started(1, 3);
         for (int i = 0; i < 60; i++) {
-            long member = 1 + i % 3;
+            long member = 1L + i % 3;
             cluster.network().speakAsEtcd(member, i % 2 == 0);
             cluster.proposeAndAwait(cluster.member(member), "c" + i);
         }

@@ -18,6 +18,9 @@ import java.util.function.DoubleSupplier;
 public final class RecordingMeters implements Meters {
     private final ConcurrentMap<String, DoubleSupplier> figures = new ConcurrentHashMap<>();
 
+    /** Creates an instance with no metrics. */
+    public RecordingMeters() {}
+
     /** Returns the current value of a metric. For a histogram, use {@code name_count} and {@code name_sum}. */
     public double value(String figure) {
         DoubleSupplier found = figures.get(figure);

@@ -88,7 +88,7 @@ public final class SourceCompiler {
             return new SimpleJavaFileObject(URI.create("memory:///" + name.replace('.', '/')), kind) {
                 @Override
                 public OutputStream openOutputStream() {
-                    return written.computeIfAbsent(name, unused -> new ByteArrayOutputStream());
+                    return written.computeIfAbsent(name, _ -> new ByteArrayOutputStream());
                 }
             };
         }

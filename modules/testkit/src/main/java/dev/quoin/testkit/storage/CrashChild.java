@@ -36,8 +36,10 @@ final class CrashChild {
             String[] pair = arguments[i].split("=", 2);
             config.put(pair[0], pair[1]);
         }
-        StorageBackendProvider provider = (StorageBackendProvider)
-                Class.forName(arguments[0]).getConstructor().newInstance();
+        StorageBackendProvider provider = Class.forName(arguments[0])
+                .asSubclass(StorageBackendProvider.class)
+                .getConstructor()
+                .newInstance();
         StorageBackend backend = provider.open(
                 provider.configSpec().read(config),
                 new StorageBackendContext(Path.of(arguments[1]), List.of(StorageFixture.ONE, StorageFixture.TWO)));

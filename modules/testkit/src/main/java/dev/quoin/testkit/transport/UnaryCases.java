@@ -135,6 +135,7 @@ public interface UnaryCases extends Cases {
     }
 
     @Test
+    @SuppressWarnings("EnumOrdinal") // a StatusCode's ordinal is its gRPC number by contract
     default void everyErrorArrivesWithItsCodeAndText() throws Exception {
         List<String> texts =
                 List.of("", "etcdserver: mvcc: required revision has been compacted", "100% of\nkey \u00fc \u20ac");

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the kit accepts buffer reuse that the contract allows, and rejects any other reuse. */
+@SuppressWarnings("JUnitMethodInvoked") // the kit's test methods are the code under test
 class ScratchBufferTest {
     private record Kit(Scratch scratch) implements BufferTests {
         private static final Path NOWHERE = Path.of("scratch-buffers");

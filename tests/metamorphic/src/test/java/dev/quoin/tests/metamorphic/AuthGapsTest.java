@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.core.fixture.RecordedCall;
-import dev.quoin.protocol.auth.Permission.Type;
+import dev.quoin.protocol.auth.Permission;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmRequest;
@@ -51,8 +51,8 @@ class AuthGapsTest {
     @BeforeEach
     void users() {
         auth.role("some");
-        auth.grant("some", Type.WRITE, "w/", "w0");
-        auth.grant("some", Type.READ, "r", "");
+        auth.grant("some", Permission.Type.WRITE, "w/", "w0");
+        auth.grant("some", Permission.Type.READ, "r", "");
         auth.user("u", "some");
         auth.enable();
         auth.logIn("u");

@@ -12,13 +12,12 @@ import dev.quoin.protocol.rpc.TxnResponse;
 import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The reference model of a transaction, which chooses the branches, validates them, and then applies them. */
 final class ModelTxn {
     private final Model model;
     private final Model.Change change;
-    private final Map<TxnRequest, Boolean> decided = new IdentityHashMap<>();
+    private final IdentityHashMap<TxnRequest, Boolean> decided = new IdentityHashMap<>();
 
     ModelTxn(Model model) {
         this.model = model;

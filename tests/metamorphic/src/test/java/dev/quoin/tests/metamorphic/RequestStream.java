@@ -100,7 +100,7 @@ final class RequestStream {
     }
 
     private long lease() {
-        return 1 + random.nextInt(8);
+        return 1L + random.nextInt(8);
     }
 
     private ByteString value() {

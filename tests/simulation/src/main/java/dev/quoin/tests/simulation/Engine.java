@@ -31,7 +31,7 @@ enum Engine {
     },
     /** The shared-log engine, on an external log that has occasional outages. */
     SHARED_LOG("shared-log") {
-        /** A thread runs one cluster after the other. */
+        // Each thread simulates one cluster at a time.
         private static final ThreadLocal<LogOf> LAST = new ThreadLocal<>();
 
         @Override

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.testkit.cluster.ClusterRun;
 import dev.quoin.testkit.cluster.SeedResult;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -58,14 +57,14 @@ class SameSeedTest {
         builder.command().addAll(java.util.List.of(arguments));
         Process process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
         try (var out = process.getInputStream()) {
-            return new String(out.readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(out.readAllBytes(), StandardCharsets.UTF_8);
+            process.waitFor();
+            return output;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(e);
         } finally {
-            try {
-                process.waitFor();
-            } catch (InterruptedException e) {
-                process.destroyForcibly();
-                throw new UncheckedIOException(new IOException(e));
-            }
+            process.destroyForcibly();
         }
     }
 }

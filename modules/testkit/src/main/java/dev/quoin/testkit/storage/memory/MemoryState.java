@@ -34,7 +34,7 @@ record MemoryState(List<String> names, @Nullable Tree[] roots, long index) {
     long bytes() {
         long sum = 0;
         for (Tree root : roots) {
-            sum += Tree.bytes(root);
+            sum += Tree.bytesOf(root);
         }
         return sum;
     }

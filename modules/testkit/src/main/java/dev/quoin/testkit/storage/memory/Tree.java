@@ -17,11 +17,11 @@ record Tree(
         int height,
         long bytes) {
     private static Tree node(byte[] key, byte[] value, @Nullable Tree left, @Nullable Tree right) {
-        long bytes = bytes(left) + bytes(right) + key.length + value.length;
+        long bytes = bytesOf(left) + bytesOf(right) + key.length + value.length;
         return new Tree(key, value, left, right, Math.max(height(left), height(right)) + 1, bytes);
     }
 
-    static long bytes(@Nullable Tree tree) {
+    static long bytesOf(@Nullable Tree tree) {
         return tree == null ? 0 : tree.bytes;
     }
 
