@@ -26,7 +26,7 @@ public final class MemoryProvider implements StorageBackendProvider {
     @Override
     public ConfigSpec configSpec() {
         return ConfigSpec.builder()
-                .key("unsaved", ConfigType.BYTES, "16MiB", "Maximum size of the commits not yet written to the file.", "64KiB", "1GiB")
+                .key("unsaved", ConfigType.BYTES, "16MiB", "Maximum size of unsaved commits.", "64KiB", "1GiB")
                 .build();
     }
 

@@ -45,7 +45,7 @@ public record ConfigKey(
             throw new IllegalArgumentException("a range is not allowed for a key of type " + type + ": " + name);
         }
         if (share != null && (type != ConfigType.BYTES || defaultText == null)) {
-            throw new IllegalArgumentException("a memory share requires a key of type BYTES: " + name);
+            throw new IllegalArgumentException("a memory share requires a BYTES key with a default: " + name);
         }
         choices = List.copyOf(choices);
         if (defaultText != null) {

@@ -74,6 +74,7 @@ public interface ConsensusProvider extends Provider {
      * @throws UnsupportedOperationException without {@link ConsensusCapability#LOG_SEED}, which is the default
      */
     default void createLog(Disk disk, Path directory, MemberIdentity identity, LogSeed seed) {
-        throw new UnsupportedOperationException("the consensus engine " + name() + " cannot create a log from an imported state");
+        throw new UnsupportedOperationException(
+                "the consensus engine " + name() + " cannot create a log from an imported state");
     }
 }

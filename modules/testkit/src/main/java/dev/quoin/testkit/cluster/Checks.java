@@ -71,8 +71,9 @@ final class Checks implements Violations {
             Membership stored = member.storedMembership();
             require(
                     status.membership().equals(stored),
-                    () -> member.name() + " uses a different configuration from its store at index " + status.lastIndex()
-                            + ": " + describe(status.membership()) + "; stored: " + describe(stored));
+                    () -> member.name() + " uses a different configuration from its store at index "
+                            + status.lastIndex() + ": " + describe(status.membership())
+                            + "; stored: " + describe(stored));
         }
     }
 

@@ -129,7 +129,8 @@ public final class Ledger {
         }
         violations.require(
                 known.term == term && Arrays.equals(known.content, content),
-                () -> member + " applies a different entry at index " + index + " (term " + term + ") than " + known.member
+                () -> member + " applies a different entry at index " + index + " (term " + term + ") than "
+                        + known.member
                         + " did (term " + known.term + ")");
         return false;
     }

@@ -122,7 +122,7 @@ public final class Operations {
     private void wrote(long began, long revision, Object request) {
         violations.require(
                 revision > began,
-                () -> "a write of revision " + revision + " began when revision " + began + " was already acknowledged: "
+                () -> "a write of revision " + revision + " began when revision " + began + " was acknowledged: "
                         + request);
         read(began, revision, request);
     }
