@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Requests of one client, each to another member. One that fails counts against the cluster, unless that member was
- * taken away meanwhile or an election ran.
+ * Sends one client's requests to the members in turn. A failure fails the test, unless the test took that member down
+ * during the request or an election was running.
  */
 record Attempts(Client client, Gaps gaps) {
 
-    /** Asks once; without an answer, the request may have been carried out or not, or may be yet. */
+    /** Sends the request once. If the result is empty, the request may have been applied or may still be applied. */
     <T> Optional<T> ask(Function<MemberClient, T> request) {
         Member member = client.turn();
         long begun = System.nanoTime();

@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Data that is there to be much: values of 16 KiB that cannot be compressed, 64 to a transaction. */
+/** Fills a store with bulk data: incompressible 16 KiB values, 64 per transaction. */
 final class Ballast {
     private static final int VALUE_BYTES = 16 << 10;
     private static final int VALUES_A_TXN = 64;
@@ -17,7 +17,6 @@ final class Ballast {
 
     private Ballast() {}
 
-    /** Puts so many megabytes. */
     static void put(MemberClient client, int megabytes) {
         Random random = new Random(megabytes);
         Semaphore free = new Semaphore(IN_FLIGHT);

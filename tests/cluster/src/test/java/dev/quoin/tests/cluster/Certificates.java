@@ -18,7 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 
-/** Certificates that members and clients show each other, and users by whose names the clients' are. */
+/** Sets up mutual TLS for members and clients, and creates the users named in the client certificates. */
 final class Certificates {
     private static final String USER = "apiserver";
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
@@ -30,7 +30,7 @@ final class Certificates {
         this.folder = folder;
     }
 
-    /** Both ports of all members, which have not been started, take nobody without. */
+    /** Configures all members to require certificates on both ports. Call this before starting them. */
     void require(Members members) {
         try {
             Files.writeString(folder.resolve("ca.crt"), authority.pem());
@@ -70,7 +70,7 @@ final class Certificates {
         return Handshake.grpc(authority.certificate(name).forClients().issue(), authority);
     }
 
-    /** From now on the cluster asks who may do what. */
+    /** Creates the users and roles, and enables authentication. */
     void enableUsers(MemberClient client) {
         ask(client, EtcdMethods.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(USER));
         Permission everything = Permission.newBuilder()

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A client of a cluster: its connections, and which member it asks next, of those that are up. Used by one thread. */
+/** A cluster client that picks the available members round-robin and keeps a connection to each. Not thread-safe. */
 final class Client implements AutoCloseable {
     private static final Duration ATTEMPT = Duration.ofSeconds(10);
 
@@ -13,7 +13,7 @@ final class Client implements AutoCloseable {
     private final Map<Member, MemberClient> connections = new HashMap<>();
     private int next;
 
-    /** @param first which member it begins with */
+    /** @param first the index of the first member to use */
     Client(Members members, int first) {
         this.members = members;
         this.next = first;
@@ -28,7 +28,7 @@ final class Client implements AutoCloseable {
         return connections.computeIfAbsent(member, to -> to.userClient(ATTEMPT));
     }
 
-    /** After an error: the next request to it takes a connection of its own. */
+    /** Closes the connection after an error, so that the next request to this member reconnects. */
     void forget(Member member) {
         connections.remove(member).close();
     }

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** An OpenTelemetry collector that prints what it gets. It is built from {@code tests/clients/collector}. */
+/** An OpenTelemetry collector that prints the spans it receives. It is built from {@code tests/clients/collector}. */
 final class Collector implements AutoCloseable {
-    /** Of a first build, which fetches a hundred modules. */
+    /** Timeout for the first build, which downloads about 100 Go modules. */
     private static final Duration BUILD = Duration.ofMinutes(15);
 
     private static final Duration START = Duration.ofSeconds(60);
@@ -23,9 +23,9 @@ final class Collector implements AutoCloseable {
     private final int port;
 
     /**
-     * A span that it has printed.
+     * A span that the collector printed.
      *
-     * @param member the instance that sent it
+     * @param member the instance that sent the span
      */
     record Seen(String member, String trace, String parent, String id, String name) {}
 
@@ -35,8 +35,8 @@ final class Collector implements AutoCloseable {
     }
 
     /**
-     * The program that {@code -Dquoin.collector} names; with {@code build} one that is built now, which takes minutes
-     * and a Go.
+     * Returns the executable named by {@code -Dquoin.collector}. The value {@code build} builds it now, which requires
+     * Go and takes minutes.
      */
     static Optional<Path> program() {
         return Optional.ofNullable(System.getProperty("quoin.collector"))
@@ -80,7 +80,7 @@ final class Collector implements AutoCloseable {
         return "127.0.0.1:" + port;
     }
 
-    /** All spans so far. */
+    /** Returns all spans received so far. */
     List<Seen> spans() {
         List<Seen> spans = new ArrayList<>();
         String member = "";

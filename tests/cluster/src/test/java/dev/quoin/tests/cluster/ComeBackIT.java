@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that come back when they should not: without their data, or after they were removed. */
+/** Tests that a member cannot rejoin after it lost its data or was removed. */
 class ComeBackIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -16,7 +16,7 @@ class ComeBackIT {
     Path folder;
 
     @Test
-    void withAnEmptyDirectoryItIsRefused() {
+    void rejectsMemberWithEmptyDataDirectory() {
         try (Members members = Members.start(folder, 3)) {
             Member forgetful = members.others(members.leader()).getFirst();
             String id = Long.toHexString(forgetful.id());
@@ -30,7 +30,7 @@ class ComeBackIT {
     }
 
     @Test
-    void afterItsRemovalItEndsByItselfAlsoWhenTheOthersWereRestarted() {
+    void removedMemberExitsEvenAfterPeersRestart() {
         try (Members members = Members.start(folder, 3)) {
             Member removed = removeWhileDown(members);
             members.all().forEach(Member::stop);

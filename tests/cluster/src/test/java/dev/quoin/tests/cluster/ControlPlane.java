@@ -11,8 +11,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The clients of a cluster that keeps a Kubernetes control plane: storage calls of apiservers, a lease, locks, and a
- * watch of everything on each member.
+ * Simulates the workload of a Kubernetes control plane: apiserver storage calls, a lease, locks, and a watch of all
+ * keys on each member.
  */
 final class ControlPlane implements AutoCloseable {
     private static final int APISERVERS = 3;
@@ -62,7 +62,7 @@ final class ControlPlane implements AutoCloseable {
         return new Attempts(client, gaps);
     }
 
-    /** The leader goes, or hands over, during this. */
+    /** Runs an action that stops the leader or transfers leadership, and waits until requests succeed again. */
     void elect(String cause, Runnable change) {
         gaps.begin(cause);
         change.run();
@@ -83,7 +83,7 @@ final class ControlPlane implements AutoCloseable {
         watching.check();
     }
 
-    /** Forgets what every watch has told long ago. */
+    /** Compacts old revisions that every watcher has already received. */
     void compact() {
         long seen = watchers.stream().mapToLong(Watcher::last).min().orElseThrow();
         if (seen > KEPT_REVISIONS) {
@@ -97,7 +97,10 @@ final class ControlPlane implements AutoCloseable {
         }
     }
 
-    /** Ends the clients: all was answered but in elections, is there on every member, and all watches told the same. */
+    /**
+     * Stops the clients. Verifies that requests failed only during elections, that every member has all acknowledged
+     * writes, and that all watchers received the same events.
+     */
     void verify() {
         workers.close();
         check();
@@ -116,7 +119,7 @@ final class ControlPlane implements AutoCloseable {
         }
     }
 
-    /** The watches end with the members, which are to be closed before. */
+    /** Closes the members before the watchers, because a watch ends only when its member stops. */
     @Override
     public void close() {
         workers.close();

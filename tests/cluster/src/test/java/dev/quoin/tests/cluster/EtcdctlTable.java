@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What etcdctl prints with {@code -w table}, whichever lines it draws.
+ * Parses the output of {@code etcdctl -w table}, with ASCII or Unicode borders.
  *
- * @param rows of each row the cells, by the heads of their columns
+ * @param rows the cells of each row, keyed by column header
  */
 record EtcdctlTable(List<Map<String, String>> rows) {
 
@@ -33,7 +33,11 @@ record EtcdctlTable(List<Map<String, String>> rows) {
         return new EtcdctlTable(rows);
     }
 
-    /** @throws AssertionError if there is none */
+    /**
+     * Returns the first row with this value in the column.
+     *
+     * @throws AssertionError if no row matches
+     */
     Map<String, String> row(String column, String value) {
         return rows.stream()
                 .filter(row -> value.equals(row.get(column)))

@@ -6,9 +6,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for a condition that only asking can find out. */
+/** Polls until a condition holds. */
 final class Eventually {
-    /** Longer than any wait on a slow machine. Long runs raise it, because their snapshots grow. */
+    /** The default timeout, generous enough for a slow machine. Long runs raise it, because their snapshots grow. */
     static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("quoin.cluster.patience", 60));
 
     private static final long PAUSE_NANOS = 20_000_000;
@@ -24,9 +24,9 @@ final class Eventually {
     }
 
     /**
-     * Asks until there is an answer.
+     * Polls until the result is present.
      *
-     * @throws AssertionError that says what was waited for, if it does not come
+     * @throws AssertionError on timeout, with the description of the condition
      */
     static <T> T get(String what, Duration patience, Supplier<Optional<T>> question) {
         long deadline = System.nanoTime() + patience.toNanos();

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Puts an etcd in place of a Quoin, or the other way round, as docs/migration.md says.
+ * Replaces an etcd member with a Quoin member or the reverse, following docs/migration.md.
  *
- * @param oldest version of the etcds that run in this cluster
+ * @param oldest the oldest etcd version in the cluster
  */
 record Exchange(String oldest) {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** Of a member that is stopped. It is not started again. */
+    /** Converts the data of a stopped member and switches its program. Does not start the member. */
     void replace(Member member, ServerProgram by) {
         Path from = member.spec().dataDir();
         Path to = Path.of(from + "+");

@@ -18,13 +18,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that serves its clients may have a certificate with which no other member would connect to it again. */
+/** Tests the migration check against a member that still serves clients although its peer certificate has expired. */
 class ExpiredMemberIT {
     @TempDir
     Path folder;
 
     @Test
-    void standsInTheWayOfAMigration() throws IOException {
+    void expiredPeerCertificateBlocksMigration() throws IOException {
         Authority.named("ca")
                 .certificate("member")
                 .hosts("127.0.0.1")

@@ -9,9 +9,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Faults of a minority of the members under load, chosen at random. Each ends before the next begins. */
+/** Injects random faults into a minority of the members under load, one fault at a time. */
 final class Faults {
-    /** So few entries stay in the logs that who is left behind needs a snapshot. */
+    /** The number of retained log entries, small enough that a lagging member needs a snapshot. */
     static final int LOG_ENTRIES = 500;
 
     private static final int PUTS = 200;
@@ -36,7 +36,7 @@ final class Faults {
         this.random = random;
     }
 
-    /** One of them, to as many members as the others can do without, or to fewer. */
+    /** Injects one random fault into a random minority of the members. */
     void next() {
         load.awaitPuts(PUTS);
         Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
@@ -65,7 +65,7 @@ final class Faults {
         }
     }
 
-    /** Returns how often each fault has struck, and which kind has sent snapshots to which. */
+    /** Returns counts of the injected faults, and of the snapshots by sender and receiver (etcd or Quoin). */
     Map<String, Integer> counts() {
         return counts;
     }
@@ -78,7 +78,7 @@ final class Faults {
         }
     }
 
-    /** From now on the leader may stay. */
+    /** Records the time and term after which no election is expected. */
     private void remember() {
         since = System.nanoTime();
         termBefore = members.term();
@@ -137,7 +137,7 @@ final class Faults {
         long now = members.up().getFirst().revision();
         victims.forEach(victim -> {
             Eventually.until(victim + " catches up", () -> victim.revision() >= now);
-            // In the language of etcd a member hears the others on connections of its own, and speaks on theirs.
+            // In etcd's peer protocol, each direction uses its own connections, so they recover separately.
             Eventually.until(victim + " reaches the leader", victim::readsLinearizably);
             victim.resume();
         });

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that are no voters of their cluster are forced to be a new one. */
+/** Tests {@code --force-new-cluster} on members that are not voters. */
 class ForcedMemberIT {
     private static final int SIZE = 3;
 
@@ -14,7 +14,7 @@ class ForcedMemberIT {
     Path folder;
 
     @Test
-    void aLearnerGoesOnAloneAsAVoter() {
+    void learnerBecomesSoleVoter() {
         try (Members members = Members.start(folder, 1)) {
             members.leader();
             Member learner = new Membership(members).add(true);
@@ -37,7 +37,7 @@ class ForcedMemberIT {
     }
 
     @Test
-    void oneThatWasRemovedDoesNot() {
+    void removedMemberCannotForceNewCluster() {
         try (Members members = Members.start(folder, SIZE)) {
             Member removed = members.others(members.leader()).getFirst();
             long id = removed.id();

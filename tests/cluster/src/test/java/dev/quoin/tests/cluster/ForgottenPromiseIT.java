@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A put is acknowledged by two of three members, and one of the two loses its disk. It must not be a majority together
- * with the one that never heard of the put.
+ * Tests that an acknowledged put survives a lost disk. Two of three members store the put, and one of them loses its
+ * data. That member must not form a majority with the member that never received the put.
  */
 class ForgottenPromiseIT {
     @TempDir
@@ -22,7 +22,7 @@ class ForgottenPromiseIT {
     private String refusal;
 
     @BeforeEach
-    void aPutThatOneMemberNeverHearsOf() {
+    void commitPutOnTwoMembersAndWipeOne() {
         members = Members.start(folder, 3);
         leader = members.leader();
         forgetful = members.others(leader).getFirst();
@@ -38,7 +38,7 @@ class ForgottenPromiseIT {
     }
 
     @Test
-    void whoHasLostItIsNotTakenIn() {
+    void rejectsWipedMemberThatJoins() {
         try (Members all = members) {
             absent.launch();
             Eventually.until("it listens", () -> logs(absent, "started remote peer"));
@@ -49,9 +49,9 @@ class ForgottenPromiseIT {
         }
     }
 
-    /** It finds nobody to ask, and begins as in a new cluster. */
+    /** The wiped member cannot reach any peer, so it bootstraps as if the cluster were new. */
     @Test
-    void whoStartsFirstIsNotListenedTo() {
+    void rejectsWipedMemberThatStartsFirst() {
         try (Members all = members) {
             forgetful.launch();
             Eventually.until("it takes part", () -> logs(forgetful, "started remote peer"));

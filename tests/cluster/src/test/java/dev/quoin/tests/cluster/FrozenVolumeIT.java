@@ -66,7 +66,7 @@ class FrozenVolumeIT {
                     long leader = client.status().getLeader();
                     return leader != 0 && leader != frozenId;
                 });
-                // LMDB's readers write to its lock file, so they hang with the volume, and the health checks with them.
+                // LMDB's readers write to its lock file, so reads and health checks also hang on a frozen volume.
                 if (!backend.equals("lmdb")) {
                     assertThat(page(frozen, "/readyz")).contains(REASON);
                     assertThat(page(frozen, "/livez")).contains("ok");
@@ -93,7 +93,7 @@ class FrozenVolumeIT {
         assertThat(members.leader()).isSameAs(wanted);
     }
 
-    /** Returns the last revision. A put that meets the election may fail, as in etcd, but none may time out. */
+    /** Returns the last revision. A put during the election may fail, as in etcd, but none may time out. */
     private long readAndWrite(MemberClient client, int puts) {
         long revision = 0;
         long last = System.nanoTime();

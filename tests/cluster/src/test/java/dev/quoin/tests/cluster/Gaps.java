@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The times at which requests of a kind failed, and whether they may have. A test says when it begins to take the
- * leader away and when it has done so; from the one, until the first request succeeds that was begun after the other,
- * is an election gap. Attempts that fail must have overlapped with one.
+ * Checks that requests fail only during elections.
+ *
+ * <p>A gap starts when the test announces that it will remove the leader. It ends with the first successful request
+ * that started after the leader was gone. Every failed request must overlap a gap.
  */
 final class Gaps {
-    /** Much more than an election takes: it is for the test to end, not to measure the machine. */
+    /** Much longer than an election. This guards against a hang and does not measure performance. */
     private static final Duration LONGEST = Duration.ofSeconds(20);
 
     private final String what;
@@ -25,7 +26,7 @@ final class Gaps {
     private long lastSuccess;
     private long longestPause;
 
-    /** An end of 0 is still to come. */
+    /** A period in which requests may fail. {@code to} is 0 while the gap is open. */
     private record Gap(String cause, long from, long to) {
         boolean touches(Failure failure) {
             return failure.to >= from && (to == 0 || failure.from <= to);
@@ -38,7 +39,7 @@ final class Gaps {
         this.what = what;
     }
 
-    /** The leader is about to be taken away. */
+    /** Opens a gap. Call this just before removing the leader. */
     synchronized void begin(String cause) {
         takenAt = Long.MAX_VALUE;
         lastSuccess = System.nanoTime();
@@ -46,7 +47,7 @@ final class Gaps {
         gaps.add(new Gap(cause, lastSuccess, 0));
     }
 
-    /** An election ran since then that nobody had asked for, as on a machine that stands still for a moment. */
+    /** Adds a gap from the given time until now for an unplanned election, which a brief machine stall can cause. */
     synchronized void excuse(String cause, long from) {
         gaps.addFirst(new Gap(cause, from, System.nanoTime()));
     }
@@ -64,12 +65,12 @@ final class Gaps {
         }
     }
 
-    /** The longest time without a success since the last gap began. */
+    /** Returns the longest time without a success since the last gap began. */
     synchronized Duration longestPause() {
         return Duration.ofNanos(longestPause);
     }
 
-    /** How many requests have succeeded so far. */
+    /** Returns the number of successful requests. */
     synchronized long count() {
         return succeeded;
     }
@@ -78,7 +79,7 @@ final class Gaps {
         failures.add(new Failure(where, told, begunAt, System.nanoTime()));
     }
 
-    /** The leader is gone. */
+    /** Records that the leader is gone. */
     synchronized void taken() {
         takenAt = System.nanoTime();
     }
@@ -86,12 +87,12 @@ final class Gaps {
     /**
      * Waits until requests succeed again.
      *
-     * @return how long the gap was
+     * @return the duration of the gap
      */
     synchronized Duration awaitEnd() {
         Gap last = gaps.getLast();
         while (last.to == 0) {
-            // Only a request that begins after the leader is gone ends the gap, and an etcd can take long to stop.
+            // The timeout starts when the leader is gone, because an etcd member can be slow to stop.
             long left = LONGEST.toNanos() - (System.nanoTime() - takenAt);
             if (left <= 0) {
                 throw new AssertionError(
@@ -103,7 +104,7 @@ final class Gaps {
         return Duration.ofNanos(last.to - last.from);
     }
 
-    /** Nothing failed outside of the gaps, and something succeeded. */
+    /** Verifies that at least one request succeeded and none failed outside a gap. */
     synchronized void verify() {
         assertThat(succeeded).as(what + " that succeeded").isPositive();
         assertThat(failures.stream()

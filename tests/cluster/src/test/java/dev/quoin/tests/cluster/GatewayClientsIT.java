@@ -13,8 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clients of the JSON gateway hold a lock while the member that they ask is killed: one in plain Python, and Patroni's
- * own. {@code -Dquoin.patroni.python=FILE} names a Python that has Patroni ({@code pip install patroni[etcd3]}).
+ * Tests that JSON gateway clients keep a lock when the member they use is killed. One client is plain Python and the
+ * other is Patroni's.
+ *
+ * <p>{@code -Dquoin.patroni.python=FILE} names a Python interpreter with Patroni installed
+ * ({@code pip install patroni[etcd3]}).
  */
 class GatewayClientsIT {
     private static final String PATRONI = System.getProperty("quoin.patroni.python", "");

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A cluster grows from three to five members through learners, and shrinks back, under load; requests fail only while
- * its leader goes.
+ * Grows a cluster from three to five members through learners and shrinks it again, under load. Requests may fail only
+ * while the leader is being removed.
  */
 class GrowAndShrinkIT {
     private static final int PUTS = 100;
@@ -50,7 +50,7 @@ class GrowAndShrinkIT {
         }
         added.start();
         assertThat(added.id()).isEqualTo(id);
-        // It serves what it has, and nothing linearizable: clients are not sent there before it is promoted.
+        // A learner serves only serializable reads, so keep clients away until it is promoted.
         added.retire();
         long now = members.up().getFirst().revision();
         Eventually.until(added + " catches up", () -> added.revision() >= now);
@@ -65,7 +65,7 @@ class GrowAndShrinkIT {
         load.awaitPuts(PUTS);
     }
 
-    /** The only one. */
+    /** Returns the ID of the only learner. */
     private static long learner(Members members) {
         try (MemberClient client = members.up().getFirst().client()) {
             List<Long> learners = client.members().stream()
@@ -80,7 +80,7 @@ class GrowAndShrinkIT {
     private static void shrink(Members members, Membership membership, Load load, Member leaving) {
         load.awaitPuts(PUTS);
         long id = leaving.id();
-        // As one does in front of a removal: clients go elsewhere first.
+        // Move clients to other members before the removal, as an operator would.
         leaving.retire();
         members.left(leaving);
         membership.remove(id);

@@ -14,9 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member whose data is not that of the others does not start with {@code InitialCorruptCheck}, and says why; one
- * whose data is, does. The data differs because the cluster has lived twice: it was put back to a copy, and something
- * else was put at the same revision, but one member kept what it had.
+ * Tests that {@code InitialCorruptCheck} rejects a member with divergent data, logs the reason, and accepts a
+ * consistent member.
+ *
+ * <p>To make the data diverge, the test restores the cluster from a copy and writes different values at the same
+ * revisions. It then gives one member its data from before the restore.
  */
 class InitialCheckIT {
     private static final int SIZE = 3;
@@ -26,7 +28,7 @@ class InitialCheckIT {
     Path folder;
 
     @Test
-    void aMemberWithOtherDataDoesNotStart() {
+    void memberWithDivergentDataDoesNotStart() {
         try (Members members = Members.founders(folder, SIZE)) {
             Member altered = members.get(SIZE - 1);
             members.start();

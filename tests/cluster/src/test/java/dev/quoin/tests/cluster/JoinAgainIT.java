@@ -4,16 +4,16 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member joins although something goes wrong on its way in. */
+/** Tests that a member can join despite failures while it is joining. */
 class JoinAgainIT {
     private static final int SIZE = 3;
 
     @TempDir
     Path folder;
 
-    /** Its data names it then, but nobody else. */
+    /** At the time of the crash, the data directory has the member's own ID but no peers. */
     @Test
-    void whoJoinsMayDieBeforeItKnowsAnybody() {
+    void joinsAfterCrashBeforeLearningMembership() {
         try (Members members = Members.start(folder, SIZE)) {
             members.leader();
             Member joining = new Membership(members).add(false);
@@ -31,7 +31,7 @@ class JoinAgainIT {
     }
 
     @Test
-    void whoJoinsWaitsForMembersThatAreSlowToAnswer() {
+    void joiningMemberWaitsForSlowPeers() {
         try (Members members = Members.start(folder, SIZE)) {
             members.leader();
             Member joining = new Membership(members).add(false);

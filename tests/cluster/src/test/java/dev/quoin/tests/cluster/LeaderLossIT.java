@@ -11,9 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The story every operator tries first: members are killed under load, the leader among them, nothing is lost, and they
- * catch up when they are back. {@code -Dquoin.leaderloss.rounds=20} does it so often; {@code -Dquoin.leaderloss.bar=3}
- * fails where puts do not go on within so many seconds.
+ * Kills the leader and other members under load. No write may be lost, and restarted members must catch up.
+ *
+ * <p>{@code -Dquoin.leaderloss.rounds=20} sets the number of rounds. {@code -Dquoin.leaderloss.bar=3} fails the test if
+ * puts do not resume within 3 seconds.
  */
 class LeaderLossIT {
     private static final int ROUNDS = Integer.getInteger("quoin.leaderloss.rounds", 1);
@@ -43,7 +44,7 @@ class LeaderLossIT {
         load.gap("kill of " + victims);
         victims.forEach(Member::kill);
         Duration gap = load.awaitGapEnd();
-        // On a shared log, puts go on before another member leads.
+        // With a shared log, puts resume before a new leader is elected.
         members.leader();
         load.awaitPuts(PUTS);
         Duration pause = load.longestPause();

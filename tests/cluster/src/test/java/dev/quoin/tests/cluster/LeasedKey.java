@@ -16,10 +16,10 @@ import dev.quoin.tests.harness.ApiStream;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
-/** A key that is there as long as its lease is kept alive, through one member after the other, and goes with it. */
+/** Renews a lease through each member in turn, and checks that its key exists until the lease is revoked. */
 final class LeasedKey {
     private static final String KEY = "leased";
-    /** Longer than any election, so that a lease which is kept alive never runs out. */
+    /** Longer than any election, so that a renewed lease never expires. */
     private static final long SECONDS = 60;
 
     private static final int RENEWALS = 20;
@@ -81,7 +81,7 @@ final class LeasedKey {
         }
     }
 
-    /** One that has gone already was revoked by a request that got no answer. */
+    /** Revokes a lease. Tolerates a missing lease, because an earlier attempt may have succeeded without a response. */
     static boolean revoke(MemberClient member, long lease) {
         try {
             member.api()

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Clients of a cluster: some that put, and one that reads linearizably what one of them puts. A client has one request
- * at a time, and goes on to another member when one fails. It asks only members that are up, so that each failure
- * counts.
+ * Runs several writers and one reader against a cluster. The reader checks linearizability on a counter that one writer
+ * increments.
+ *
+ * <p>Each client has one request in flight and uses only available members, so that every failure is significant.
  */
 final class Load implements AutoCloseable {
     private static final int WRITERS = 4;
@@ -28,10 +29,10 @@ final class Load implements AutoCloseable {
     private final Workers workers = new Workers();
     private final List<Client> clients = new ArrayList<>();
 
-    /** The last one that was put, by the thread that counts. */
+    /** The last counter value sent. Owned by the counter thread. */
     private long sent;
 
-    /** The last one that was read, by the thread that reads. */
+    /** The last counter value read. Owned by the reader thread. */
     private long seen;
 
     private Load(Members members, long before) {
@@ -43,7 +44,11 @@ final class Load implements AutoCloseable {
         return on(members, 1);
     }
 
-    /** @param before the last revision that is none of its own */
+    /**
+     * Starts the load.
+     *
+     * @param before the last revision written before this load
+     */
     static Load on(Members members, long before) {
         Load load = new Load(members, before);
         for (int i = 0; i < WRITERS; i++) {
@@ -76,7 +81,7 @@ final class Load implements AutoCloseable {
         put(client, ByteString.copyFromUtf8(key), ByteString.copyFromUtf8(name + "/" + number), MemberClient::put);
     }
 
-    /** A put that was given up may be carried out later. It must not set the counter back then. */
+    /** Increments the counter with a conditional put, so that a timed-out put that is applied late cannot lower it. */
     private void count(Client client) {
         long number = ++sent;
         ByteString value = ByteString.copyFromUtf8(COUNTER + "/%012d".formatted(number));
@@ -107,7 +112,7 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** What is read is at least as new as what was acknowledged before the read began. */
+    /** Checks that a read is at least as new as every write acknowledged before the read began. */
     private void read(Client client) {
         Member member = client.turn();
         long least = counted.get();
@@ -123,7 +128,7 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** A member that was taken away during the request owes no answer: the client goes on elsewhere. */
+    /** Records a failure, unless the test took the member down during the request. */
     private static void failed(Gaps gaps, Client client, Member member, StatusRuntimeException error, long begun) {
         client.forget(member);
         if (member.isUpSince(begun)) {
@@ -131,18 +136,18 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** The leader is about to be taken away. {@link #awaitGapEnd} is to follow. */
+    /** Opens a gap just before the leader is removed. Call {@link #awaitGapEnd} afterwards. */
     void gap(String cause) {
         puts.begin(cause);
         reads.begin(cause);
     }
 
-    /** The longest time without an acknowledged put since the last {@link #gap}. */
+    /** Returns the longest time without an acknowledged put since the last {@link #gap}. */
     Duration longestPause() {
         return puts.longestPause();
     }
 
-    /** The leader is gone: waits until puts and reads go on, and says how long that took since it began to go. */
+    /** Waits until puts and reads resume after the leader is gone, and returns the duration of the gap for puts. */
     Duration awaitGapEnd() {
         puts.taken();
         reads.taken();
@@ -151,13 +156,13 @@ final class Load implements AutoCloseable {
         return gap;
     }
 
-    /** An election ran since then although the leader was not taken away. */
+    /** Tolerates failures from the given time until now, for example because of an unplanned election. */
     void excuse(String cause, long from) {
         puts.excuse(cause, from);
         reads.excuse(cause, from);
     }
 
-    /** Waits until so many more puts were acknowledged. */
+    /** Waits until the given number of additional puts is acknowledged. */
     void awaitPuts(int more) {
         int before = history.acknowledgedCount();
         Eventually.until(more + " more puts; " + puts.summary(), () -> {
@@ -166,7 +171,7 @@ final class Load implements AutoCloseable {
         });
     }
 
-    /** Ends the clients. */
+    /** Stops the clients. */
     @Override
     public void close() {
         workers.close();
@@ -175,8 +180,8 @@ final class Load implements AutoCloseable {
     }
 
     /**
-     * Ends the clients; nothing failed but in election gaps, and what was acknowledged is there, on every member that
-     * is up.
+     * Stops the clients. Verifies that requests failed only during election gaps, and that every available member has
+     * all acknowledged writes.
      */
     void verify() {
         close();
@@ -187,11 +192,11 @@ final class Load implements AutoCloseable {
         Member any = members.up().getFirst();
         try (MemberClient client = any.client()) {
             history.verifyAll(client.api());
-            // Linearizable, so that it is the newest there is.
+            // A linearizable read ensures that the member has applied the latest revision.
             client.count("key/", false);
             members.requireEqualHashes(client.revision());
         }
-        // Last, because a failed request must not hide a lost one.
+        // Check these last, so that a failed request cannot hide a lost write.
         puts.verify();
         reads.verify();
     }

@@ -11,17 +11,17 @@ import dev.quoin.protocol.method.EtcdMethods;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Takes a lock that others want too, and gives it back. */
+/** Acquires and releases a contended lock. */
 final class LockHolder {
     private static final ByteString NAME = ByteString.copyFromUtf8("lock");
 
     private final Attempts attempts;
     private final AtomicInteger holders;
 
-    /** Its end takes along what came of a request without an answer. */
+    /** Revoking this lease also releases a lock that was acquired by a request with no response. */
     private long lease;
 
-    /** @param holders how many of all hold the lock */
+    /** @param holders the number of current lock holders, shared by all instances */
     LockHolder(Attempts attempts, AtomicInteger holders) {
         this.attempts = attempts;
         this.holders = holders;

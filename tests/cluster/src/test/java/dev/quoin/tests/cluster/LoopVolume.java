@@ -18,7 +18,7 @@ final class LoopVolume implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** Thaws when its input ends or after two minutes, so that a killed test leaves no frozen file system. */
+    /** Thaws the volume when stdin closes or after 2 minutes, so that a killed test leaves no frozen file system. */
     private static final String THAW_LATER = "timeout 120 cat; mountpoint -q \"$0\" && fsfreeze --unfreeze \"$0\"";
 
     private final Path directory;
@@ -28,7 +28,7 @@ final class LoopVolume implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** Returns an empty result if this user or this machine cannot mount one. */
+    /** Mounts a new volume, or returns empty if this user or machine cannot mount one. */
     static Optional<LoopVolume> mount(Path directory, int megabytes) throws IOException {
         Files.createDirectories(directory);
         String image = directory + ".img";

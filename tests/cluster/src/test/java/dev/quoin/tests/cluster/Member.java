@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** A member of a cluster: how it is started, and the process while there is one. */
+/** A cluster member: its configuration and, while it runs, its process. */
 final class Member implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -39,7 +39,7 @@ final class Member implements AutoCloseable {
         return spec;
     }
 
-    /** The path on which the others reach it. */
+    /** Returns the proxy through which peers reach this member. */
     PeerGate gate() {
         return gate;
     }
@@ -48,31 +48,31 @@ final class Member implements AutoCloseable {
         return node;
     }
 
-    /** Whether a client may expect an answer of it. */
+    /** Returns true if clients can expect a response from this member. */
     boolean isUp() {
         return up;
     }
 
     /**
-     * Returns whether this member owes an answer to a request that began then. A short fault can be over before the
-     * request that it swallowed runs out of time.
+     * Returns true if this member has been available continuously since the given time. {@link #isUp} is not enough,
+     * because a short fault can end before the request that it dropped times out.
      */
     boolean isUpSince(long nanoTime) {
         return up && upSince - nanoTime <= 0;
     }
 
-    /** From now on clients are to leave it alone. */
+    /** Marks the member as unavailable to clients. */
     void retire() {
         up = false;
     }
 
-    /** Clients may come again. */
+    /** Marks the member as available to clients. */
     void resume() {
         upSince = System.nanoTime();
         up = true;
     }
 
-    /** Starts it and does not wait. */
+    /** Starts the process without waiting for it to be ready. */
     void launch() {
         node = spec.launch();
     }
@@ -97,13 +97,13 @@ final class Member implements AutoCloseable {
         node.kill();
     }
 
-    /** Ends it with SIGTERM. */
+    /** Stops the process with SIGTERM. */
     void stop() {
         up = false;
         node.terminate();
     }
 
-    /** Removes its data. */
+    /** Deletes the data directory. */
     void wipe() {
         try (Stream<Path> files = Files.walk(spec.dataDir())) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -122,7 +122,7 @@ final class Member implements AutoCloseable {
         return client(patience, operator);
     }
 
-    /** A client that may do what its work needs, and no more. */
+    /** Returns a client that has only the permissions the workload needs. */
     MemberClient userClient(Duration patience) {
         return client(patience, user);
     }
@@ -131,13 +131,13 @@ final class Member implements AutoCloseable {
         return tls == null ? new MemberClient(spec.ports(), patience) : new MemberClient(spec.ports(), patience, tls);
     }
 
-    /** Its clients show certificates from now on. */
+    /** Makes new clients of this member use these client certificates. */
     void secure(SslContext forOperator, SslContext forUser) {
         operator = forOperator;
         user = forUser;
     }
 
-    /** Counts the lines with a text in the log of the running process. */
+    /** Counts the log lines of the current process that contain the text. */
     long timesLogged(String text) {
         return node.log().soFar().stream().filter(line -> line.contains(text)).count();
     }

@@ -28,16 +28,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What the tests ask one member. Nothing is tried twice. */
+/** A test client for one member. It never retries. */
 final class MemberClient implements AutoCloseable {
     private final ApiClient api;
 
-    /** @param patience how long an answer may take; then the call fails */
+    /** @param patience the deadline for each call */
     MemberClient(Ports ports, Duration patience) {
         this.api = new ApiClient(ports, patience);
     }
 
-    /** Over TLS. */
+    /** Connects over TLS. */
     MemberClient(Ports ports, Duration patience, SslContext tls) {
         this.api = new ApiClient(ports, patience, tls);
     }
@@ -46,7 +46,7 @@ final class MemberClient implements AutoCloseable {
         return api;
     }
 
-    /** Answers with the revision. */
+    /** Puts a key and returns the revision. */
     long put(String key, String value) {
         return put(ByteString.copyFromUtf8(key), ByteString.copyFromUtf8(value));
     }
@@ -58,7 +58,7 @@ final class MemberClient implements AutoCloseable {
                 .getRevision();
     }
 
-    /** Puts a value in place of a lower one. Answers with the revision. */
+    /** Replaces a lower value with this one and returns the revision. Fails if the current value is not lower. */
     long raise(ByteString key, ByteString value) {
         TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()
@@ -76,7 +76,7 @@ final class MemberClient implements AutoCloseable {
         return response.getHeader().getRevision();
     }
 
-    /** A key's value, or an empty text. */
+    /** Returns the value of a key, or an empty string if the key does not exist. */
     String get(String key, boolean serializable) {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
@@ -86,17 +86,17 @@ final class MemberClient implements AutoCloseable {
         return response.getKvsCount() == 0 ? "" : response.getKvs(0).getValue().toStringUtf8();
     }
 
-    /** How many keys begin so. */
+    /** Counts the keys with a prefix. */
     long count(String prefix, boolean serializable) {
         return countPrefix(prefix, serializable).getCount();
     }
 
-    /** The newest revision that this member has applied. */
+    /** Returns the latest revision that this member has applied. */
     long revision() {
         return countPrefix("none", true).getHeader().getRevision();
     }
 
-    /** All keys that begin so, with their values, as of now. */
+    /** Returns all keys with a prefix and their current values. */
     Map<String, String> all(String prefix) {
         return range(prefix, RangeRequest.newBuilder()).getKvsList().stream()
                 .collect(Collectors.toMap(
@@ -129,7 +129,7 @@ final class MemberClient implements AutoCloseable {
         return api.call(EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class);
     }
 
-    /** Code and message of what a call failed with. */
+    /** Formats an error as its gRPC status code and message. */
     static String told(Throwable error) {
         Status status = Status.fromThrowable(error);
         return status.getCode() + ": " + status.getDescription();

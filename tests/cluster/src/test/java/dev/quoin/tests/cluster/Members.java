@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Members of one cluster on the loopback, any number of them, each behind a gate of its own. */
+/** A cluster on the loopback interface, with a {@link PeerGate} in front of each member. */
 final class Members implements AutoCloseable {
     private final Path folder;
     private final List<Member> members = new CopyOnWriteArrayList<>();
@@ -28,12 +28,12 @@ final class Members implements AutoCloseable {
         this.folder = folder;
     }
 
-    /** The founders of a cluster, not started: what they are started with can still be changed. */
+    /** Creates the initial members without starting them, so that their flags can still be changed. */
     static Members founders(Path folder, int count) {
         return founders(folder, Collections.nCopies(count, ServerProgram.underTest()));
     }
 
-    /** Founders that are not all the same program. */
+    /** Creates one initial member for each program, for mixed clusters. */
     static Members founders(Path folder, List<ServerProgram> programs) {
         Members all = new Members(folder);
         programs.forEach(program -> all.members.add(all.make(program)));
@@ -44,7 +44,7 @@ final class Members implements AutoCloseable {
         return all;
     }
 
-    /** Starts so many founders, and waits until all serve. */
+    /** Starts a new cluster and waits until all members are ready. */
     static Members start(Path folder, int count) {
         return founders(folder, count).start();
     }
@@ -60,7 +60,7 @@ final class Members implements AutoCloseable {
         return this;
     }
 
-    /** A member that is not one yet: it is not started, and nobody knows of it. */
+    /** Creates a member without starting it or adding it to the cluster. */
     Member make() {
         return make(ServerProgram.underTest());
     }
@@ -75,12 +75,12 @@ final class Members implements AutoCloseable {
         return new Member(name, spec, gate);
     }
 
-    /** From now on one of the cluster. */
+    /** Records that a member has joined the cluster. */
     void joined(Member member) {
         members.add(member);
     }
 
-    /** No longer one of the cluster; ended with the rest. */
+    /** Records that a member has left the cluster. It is still closed with the others. */
     void left(Member member) {
         members.remove(member);
         gone.add(member);
@@ -108,7 +108,7 @@ final class Members implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    /** The one that leads. Waits until there is one, and until a majority of those that are up follow it. */
+    /** Waits until a majority of the members agree on a leader, and returns it. */
     Member leader() {
         return Eventually.get("a leader", Eventually.PATIENCE, this::leaderNow);
     }
@@ -128,7 +128,7 @@ final class Members implements AutoCloseable {
                     return Optional.of(member);
                 }
             } catch (StatusRuntimeException e) {
-                // It was killed meanwhile.
+                // The member was killed in the meantime.
             }
         }
         return Optional.empty();
@@ -144,13 +144,13 @@ final class Members implements AutoCloseable {
                 .count();
     }
 
-    /** Waits until all that are up have applied as much. */
+    /** Waits until all available members have applied the revision. */
     void awaitRevision(long revision) {
         up().forEach(member ->
                 Eventually.until(member + " at revision " + revision, () -> member.revision() >= revision));
     }
 
-    /** All that are up have the same keys, versions and history at a revision, as they tell it themselves. */
+    /** Asserts that all available members report the same KV hash at the revision. */
     void requireEqualHashes(long revision) {
         awaitRevision(revision);
         Map<String, Integer> hashes = up().stream().collect(Collectors.toMap(Member::name, member -> {

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Changes the members of a cluster as an operator does, who repeats what is refused because somebody has not been there
- * for long enough.
+ * Changes cluster membership. Like an operator, it retries changes that are rejected with "unhealthy cluster" because a
+ * member has not been connected for long enough.
  */
 final class Membership {
     private static final String NOT_YET = "UNAVAILABLE: etcdserver: unhealthy cluster";
@@ -27,7 +27,7 @@ final class Membership {
         this.members = members;
     }
 
-    /** Adds a member, and sets it up to join: it is not started. */
+    /** Adds a member and configures it to join, without starting it. */
     Member add(boolean learner) {
         Member added = members.make();
         patiently(

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Etcds become Quoins one after the other, and etcds again, while a Kubernetes control plane works with them: requests
- * fail in elections only, nothing acknowledged is lost, and after each step the hashes are equal. Needs an etcd.
+ * Migrates a cluster from etcd to Quoin and back, one member at a time, under a Kubernetes workload. Requests may fail
+ * only during elections, no acknowledged write may be lost, and hashes must match after each step. Requires etcd.
  *
- * <p>{@code -Dquoin.migration.etcds=/a:/b:/c} names the folders of three etcds, whose minor versions may differ by one;
- * {@code -Dquoin.migration.members=3} says how many of them are exchanged, and {@code -Dquoin.migration.requests=10000}
- * for how many requests each kind leads after a step.
+ * <p>{@code -Dquoin.migration.etcds=/a:/b:/c} names three etcd installations, whose minor versions may differ by one.
+ * {@code -Dquoin.migration.members=3} sets how many members are replaced. {@code -Dquoin.migration.requests=10000} sets
+ * how many requests run under an etcd leader and under a Quoin leader after each step.
  */
 class MigrationIT {
     private static final int EXCHANGED = Integer.getInteger("quoin.migration.members", 1);
@@ -44,14 +44,14 @@ class MigrationIT {
     }
 
     @Test
-    void underAControlPlane() {
+    void migratesAndRollsBackUnderKubernetesLoad() {
         try (Members members = members().start()) {
             thereAndBack(members);
         }
     }
 
     @Test
-    void withCertificatesAndUsers() {
+    void migratesAndRollsBackWithTlsAndAuth() {
         Certificates certificates = new Certificates(folder);
         try (Members members = members()) {
             certificates.require(members);
@@ -96,7 +96,7 @@ class MigrationIT {
         System.out.println(member + " is " + by + ", equal hashes");
     }
 
-    /** Each kind leads for a while, and all have the same. */
+    /** Runs the workload under an etcd leader and a Quoin leader, if present, and then compares hashes. */
     private static void step(Members members, ControlPlane plane) {
         for (ServerProgram.Kind kind : ServerProgram.Kind.values()) {
             members.all().stream()

@@ -16,14 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Members that cannot reach a majority: they serve what they have to those who ask for no more, answer all else with
- * etcd's error before the client loses patience, and catch up when the path is there again.
+ * Tests members that cannot reach a majority. They serve serializable reads, fail other requests with etcd's error
+ * before the client times out, and catch up when the partition heals.
  */
 class MinorityIT {
-    /**
-     * More than the seven seconds after which a member gives up, so that the error is the member's, and less than twice
-     * as much.
-     */
+    /** Longer than the member's 7 s request timeout, so that the member reports the error, but less than twice that. */
     private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(12);
 
     private static final Duration LATER = Duration.ofSeconds(2);
@@ -35,7 +32,7 @@ class MinorityIT {
     Path folder;
 
     @Test
-    void leaderAndFollowerOfFiveThatAreIsolated() {
+    void isolatedMembersServeOnlySerializableReads() {
         try (Members members = Members.start(folder, 5)) {
             putBefore(members);
             Member leader = members.leader();
@@ -51,7 +48,7 @@ class MinorityIT {
     }
 
     @Test
-    void lastOfThree() {
+    void lastOfThreeServesOnlySerializableReads() {
         try (Members members = Members.start(folder, 3)) {
             long revision = putBefore(members);
             Member last = members.others(members.leader()).getFirst();
@@ -69,7 +66,7 @@ class MinorityIT {
     }
 
     @Test
-    void isolationUnderLoad() {
+    void isolatedMembersCatchUpUnderLoad() {
         try (Members members = Members.start(folder, 3);
                 Load load = Load.on(members)) {
             load.awaitPuts(PUTS);
@@ -117,7 +114,7 @@ class MinorityIT {
                             EtcdMethods.KV_PUT,
                             PutRequest.newBuilder().setKey(key).build());
             CompletableFuture<Message> reading = client.api().callAsync(EtcdMethods.KV_RANGE, request);
-            // One that comes while another waits for its majority already must not wait for that one's end first.
+            // A read that arrives while another waits for a quorum must time out independently of it.
             Eventually.until("a moment", () -> System.nanoTime() - begun > LATER.toNanos());
             CompletableFuture<Message> readingLater = client.api().callAsync(EtcdMethods.KV_RANGE, request);
             String put = error(putting);

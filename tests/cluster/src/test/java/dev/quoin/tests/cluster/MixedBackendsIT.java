@@ -15,9 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member on each backend in one cluster, under puts, deletes, transactions, leases, watches, compactions and changes
- * of the leader: all have the same hash in the end, nothing acknowledged is lost, and the watchers of all members were
- * told the same. {@code -Dquoin.mixed.seconds=600} is how long, {@code -Dquoin.mixed.seed=…} repeats a run's choices.
+ * Runs one member per backend in a single cluster, with puts, deletes, transactions, leases, watches, compactions and
+ * leader changes. The hashes must match, no acknowledged write may be lost, and all watchers must receive the same
+ * events.
+ *
+ * <p>{@code -Dquoin.mixed.seconds=600} sets the duration. {@code -Dquoin.mixed.seed=…} repeats a run's random choices.
  */
 class MixedBackendsIT {
     private static final int SECONDS = Integer.getInteger("quoin.mixed.seconds", 8);
@@ -58,8 +60,7 @@ class MixedBackendsIT {
     }
 
     /**
-     * Also when something was wrong: their connections would be found open when they are collected, in the midst of
-     * another test.
+     * Closes the clients even after a failure. Otherwise their leaked connections would be reported in a later test.
      */
     @AfterEach
     void closeClients() {
@@ -90,7 +91,7 @@ class MixedBackendsIT {
         }
     }
 
-    /** In each round the leader hands over, or is killed and started again, and the past is compacted. */
+    /** In each round, transfers leadership or kills and restarts the leader, and then compacts. */
     private void disturb(Members members, Workers workers) {
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
         for (int round = 0; System.nanoTime() < until; round++) {
@@ -129,7 +130,7 @@ class MixedBackendsIT {
         }
     }
 
-    /** When all short leases have run out: then nothing changes any more. */
+    /** Waits until all short leases have expired, and returns the final revision. */
     private static long end(Members members) {
         try (MemberClient client = members.leader().client()) {
             client.put("end", "of the load");
@@ -156,7 +157,7 @@ class MixedBackendsIT {
                 + watchers.getFirst().events().size() + " events on each member, equal hashes");
     }
 
-    /** After this the watchers, to whom nothing has come for a while, may have given up. */
+    /** Verifies the acknowledged writes on every member. The idle watchers may time out while this runs. */
     private void verifyAcknowledged(Members members) {
         for (Member member : members.all()) {
             try (MemberClient client = member.client()) {

@@ -15,18 +15,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Clusters of etcds and Quoins whose members are killed, paused, cut off and left behind under load: nothing is lost,
- * no read is too old, and the comparison of hashes that both kinds make finds nothing. Needs an etcd.
+ * Kills, pauses, partitions and stops members of mixed etcd and Quoin clusters under load. No write may be lost, no
+ * read may be stale, and the periodic corruption check must pass. Requires etcd.
  *
- * <p>{@code -Dquoin.mixedmembers.clusters=eqq,qqeee} says which clusters, a letter for each member;
- * {@code -Dquoin.mixedmembers.seconds=240} how long each is troubled, and {@code -Dquoin.mixedmembers.seed=…} repeats a
- * run's choices.
+ * <p>{@code -Dquoin.mixedmembers.clusters=eqq,qqeee} selects the clusters, with one letter per member.
+ * {@code -Dquoin.mixedmembers.seconds=240} sets the duration for each cluster. {@code -Dquoin.mixedmembers.seed=…}
+ * repeats a run's random choices.
  */
 class MixedMembersIT {
     private static final int SECONDS = Integer.getInteger("quoin.mixedmembers.seconds", 8);
     private static final long SEED = Long.getLong("quoin.mixedmembers.seed", new Random().nextLong());
 
-    /** A comparison reads the whole history, which grows with the length of the run. */
+    /** The corruption check reads the whole history, so longer runs need a longer interval. */
     private static final int CHECK_SECONDS = Math.clamp(SECONDS / 60, 5, 30);
 
     @TempDir
@@ -68,7 +68,9 @@ class MixedMembersIT {
         }
     }
 
-    /** Only a leader compares hashes, and it passes over members whose answer it cannot use. */
+    /**
+     * Waits until etcd has checked every peer. Only the leader checks, and it skips peers with an unusable response.
+     */
     private static void awaitCorruptionCheck(Members members, Member etcd) {
         String withAll = "\"number-of-peers-checked\":" + (members.all().size() - 1);
         long before = etcd.timesLogged(withAll);

@@ -14,13 +14,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A member that was away for long gets the whole database from a leader of the other kind. Needs an etcd;
- * {@code -Dquoin.mixedsnapshot.megabytes=1024} is how much.
+ * Sends a snapshot from an etcd leader to a Quoin member, and the reverse. Requires etcd.
+ *
+ * <p>{@code -Dquoin.mixedsnapshot.megabytes=1024} sets the data size.
  */
 class MixedSnapshotIT {
     private static final int MEGABYTES = Integer.getInteger("quoin.mixedsnapshot.megabytes", 16);
     private static final Duration PATIENCE = Duration.ofSeconds(60 + MEGABYTES / 4);
-    /** So few that a moment's puts leave the others behind. */
+    /** The number of retained log entries, small enough that a stopped member soon needs a snapshot. */
     private static final int LOG_ENTRIES = 100;
 
     @TempDir
@@ -28,7 +29,7 @@ class MixedSnapshotIT {
 
     @ParameterizedTest
     @EnumSource
-    void comesFrom(ServerProgram.Kind sending) {
+    void installsSnapshotFromOtherImplementation(ServerProgram.Kind sending) {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         Peer peer = Peer.require();
         ServerProgram etcd = peer.server();

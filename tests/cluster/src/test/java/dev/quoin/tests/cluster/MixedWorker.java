@@ -24,8 +24,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Puts, deletes, transactions and leases on keys that nobody else uses, so that it knows what must be there. A key of a
- * request that failed is not used again: it may or may not have been carried out, and may be yet.
+ * Runs puts, deletes, transactions and leases on its own keys, so that it knows their expected values. It stops using
+ * the keys of a failed request, because that request may have been applied or may still be applied.
  */
 final class MixedWorker {
     private static final int KEYS = 200;
@@ -56,7 +56,7 @@ final class MixedWorker {
         }
     }
 
-    /** What must be there, and that what must not be is not. */
+    /** Verifies that written keys have their expected values and deleted keys are absent. */
     void verify(MemberClient member) {
         Map<String, String> actual = member.all(prefix + "/");
         expected.forEach(
@@ -88,7 +88,7 @@ final class MixedWorker {
         }
     }
 
-    /** Several keys at once, all or none of them. */
+    /** Puts several keys atomically. */
     private void transaction() {
         Map<String, String> puts = new HashMap<>();
         for (int i = 0; i < TXN_KEYS; i++) {
@@ -106,7 +106,7 @@ final class MixedWorker {
         }
     }
 
-    /** A key that goes with its lease, which is revoked; or one whose lease runs out by itself; or one that stays. */
+    /** Puts a key with a lease, which is then revoked, left to expire, or kept. */
     private void leased() {
         boolean stays = random.nextBoolean();
         LeaseGrantRequest grant = LeaseGrantRequest.newBuilder()
@@ -118,7 +118,7 @@ final class MixedWorker {
         }
         String key = prefix + "/leased/" + number++;
         String value = value();
-        // One that runs out may be gone before it is used, if there is an election just now.
+        // During an election, a short lease may expire before the put uses it.
         if (grant.getTTL() < LONG_SECONDS) {
             ask(EtcdMethods.KV_PUT, request(key, value, lease.getID()), PutResponse.class, key);
             unknown.add(key);
@@ -138,7 +138,7 @@ final class MixedWorker {
         }
     }
 
-    /** The answer, or null if there was none; then these keys are not used again. */
+    /** Returns the response. If the request fails, returns null and stops using the keys. */
     private <R extends Message> R ask(EtcdMethods method, Message request, Class<R> response, String... keys) {
         Member member = client.turn();
         try {

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * An apiserver's calls on objects that nobody else changes: it creates, gets, lists, updates and deletes them, by the
- * revisions that it knows. So it notices whatever was acknowledged and is not there.
+ * Creates, gets, lists, updates and deletes its own objects, as an apiserver does. It tracks the revision of each
+ * object, so it detects any lost acknowledged write.
  */
 final class Objects {
     private static final int MOST = 200;
@@ -27,12 +27,16 @@ final class Objects {
     private final Random random;
     private final TreeMap<String, Known> known = new TreeMap<>();
 
-    /** Creations without an answer, whose objects may come at any time. */
+    /** Objects whose create request got no response. They may appear at any time. */
     private final Set<String> perhaps = new HashSet<>();
 
     private long number;
 
-    /** @param open what changes without an answer would make of it */
+    /**
+     * The last known state of an object.
+     *
+     * @param open the values written by requests that got no response
+     */
     private record Known(long revision, String value, Set<String> open) {
         Known(long revision, String value) {
             this(revision, value, new HashSet<>());
@@ -61,7 +65,7 @@ final class Objects {
         }
     }
 
-    /** What a member has is what was acknowledged. */
+    /** Verifies that a member's objects match the acknowledged writes. */
     void verify(MemberClient member) {
         verify(storage(member).list(prefix, PAGE));
     }
@@ -130,7 +134,7 @@ final class Objects {
         assertThat(perhaps).containsAll(there.keySet());
     }
 
-    /** An object is as it was acknowledged, or as a change without an answer made it. */
+    /** Checks that an object has its acknowledged value, or the value of a request that got no response. */
     private void seen(String name, List<KeyValue> found) {
         Known before = known.get(name);
         String value = found.isEmpty() ? DELETED : found.getFirst().getValue().toStringUtf8();

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stands in front of a member's peer port, where the others are told to find it. While it is cut nothing passes, in
- * either direction, and nobody is told: as when a cable is pulled. What was open then is closed when the path is there
- * again.
+ * A TCP proxy in front of a member's peer port, which the member advertises as its peer URL.
+ *
+ * <p>While cut, the proxy silently blocks traffic in both directions, like an unplugged cable. Healing it closes all
+ * existing connections.
  */
 final class PeerGate implements AutoCloseable {
     private static final int BUFFER = 64 << 10;
@@ -28,7 +29,7 @@ final class PeerGate implements AutoCloseable {
     private long passed;
     private long cutAt = Long.MAX_VALUE;
 
-    /** @param target the port where the member itself listens */
+    /** @param target the port on which the member listens */
     PeerGate(int target) {
         this.target = target;
         try {
@@ -47,12 +48,12 @@ final class PeerGate implements AutoCloseable {
         cut = true;
     }
 
-    /** Cuts the path when so many more bytes have passed. */
+    /** Cuts the link after the given number of additional bytes. */
     synchronized void cutAfter(long bytes) {
         cutAt = passed + bytes;
     }
 
-    /** Waits until the path is cut. */
+    /** Waits until the link is cut. */
     synchronized void awaitCut(Duration patience) {
         long deadline = System.nanoTime() + patience.toNanos();
         while (!cut) {
@@ -75,7 +76,7 @@ final class PeerGate implements AutoCloseable {
         notifyAll();
     }
 
-    /** How many bytes have passed so far, in both directions. */
+    /** Returns the number of bytes forwarded in both directions. */
     synchronized long passed() {
         return passed;
     }
@@ -116,11 +117,11 @@ final class PeerGate implements AutoCloseable {
                 out.write(buffer, 0, length);
             }
         } catch (IOException e) {
-            // One end is gone: so is the other, then.
+            // One side has closed, so close the other too.
         }
     }
 
-    /** Waits while the path is cut; says whether it is still this connection's path afterwards. */
+    /** Blocks while the link is cut. Returns false if the link was cut or closed, which ends the connection. */
     private synchronized boolean mayPass(int length) {
         passed += cut ? 0 : length;
         if (passed >= cutAt) {
@@ -153,7 +154,7 @@ final class PeerGate implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            // It is gone either way.
+            // The socket is unusable either way.
         }
     }
 

@@ -12,9 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three members keep their log in PostgreSQL. Under load, the member that ends leases is killed, then the primary, and
- * the synchronous standby takes over: nothing is lost, and no read is too old. {@code -Dquoin.postgres.kills=50} does
- * it so often. Needs PostgreSQL.
+ * Runs three members on a PostgreSQL shared log under load. Kills the leader and then the PostgreSQL primary, and
+ * promotes the synchronous standby. No write may be lost and no read may be stale. Requires PostgreSQL.
+ *
+ * <p>{@code -Dquoin.postgres.kills=50} sets the number of rounds.
  */
 class PostgresLogIT {
     private static final int KILLS = Integer.getInteger("quoin.postgres.kills", 1);
@@ -39,7 +40,7 @@ class PostgresLogIT {
                 failOver(kill % 2 == 0 ? one : other, kill % 2 == 0 ? other : one, members, load);
                 load.awaitPuts(100);
                 if (members.term() > term + 1) {
-                    // A living leader that is relieved refuses its writes under way.
+                    // If a running leader is replaced, its in-flight writes fail.
                     load.excuse("a change of the leader that nobody had asked for", begun);
                 }
             }
@@ -59,7 +60,7 @@ class PostgresLogIT {
                 .start();
     }
 
-    /** Each member finds the new primary by itself, so requests may fail until the last one has. */
+    /** Promotes the standby. Each member reconnects independently, so requests may fail until all have reconnected. */
     private static void failOver(PostgresServer primary, PostgresServer standby, Members members, Load load) {
         long killed = System.nanoTime();
         primary.kill();

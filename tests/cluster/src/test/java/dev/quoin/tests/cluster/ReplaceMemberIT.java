@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A failed member, the leader, is replaced under load as Kubernetes' guide for etcd has it: removed, another one added,
- * and started with what etcdctl printed.
+ * Replaces a failed leader under load, following the Kubernetes guide for etcd: remove the member, add a new one, and
+ * start it with the variables that etcdctl prints.
  */
 class ReplaceMemberIT {
     private static final int SIZE = 3;
@@ -25,7 +25,7 @@ class ReplaceMemberIT {
     Path folder;
 
     @Test
-    void replacesTheFailedOne() {
+    void replacesFailedLeader() {
         Assumptions.assumeTrue(Peer.find().isPresent(), Peer.missing());
         try (Members members = Members.start(folder, SIZE);
                 Load load = Load.on(members)) {
@@ -56,8 +56,7 @@ class ReplaceMemberIT {
         members.left(failed);
         Member replacement = members.make();
         String url = replacement.gate().url();
-        // The others have known each other for long enough when the removal is through; one that was just elected may
-        // have to wait.
+        // Retry, because a newly elected leader may not have been connected to its peers for long enough.
         String printed = Eventually.get(
                 "member add",
                 Eventually.PATIENCE,

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three members with the flags of etcd's guides: each serves what each was given, and etcdctl shows them as an operator
- * expects.
+ * Starts three members with the flags from etcd's guides. Checks that each serves the writes of the others, and that
+ * etcdctl reports them correctly.
  */
 class ServingIT {
     private static final int SIZE = 3;
@@ -21,7 +21,7 @@ class ServingIT {
     Path folder;
 
     @Test
-    void everyMemberServesWhatEveryOtherWasGiven() {
+    void everyMemberServesAllWrites() {
         try (Members members = Members.start(folder, SIZE)) {
             for (Member member : members.all()) {
                 try (MemberClient client = member.client()) {

@@ -16,11 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member falls behind the log of the others, and catches up by a snapshot while puts go on, with small heaps
- * everywhere; also when it, or the member that sends, is killed in the midst of it.
- * {@code -Dquoin.snapshot.megabytes=2048} is how much data it has to get, and {@code -Dquoin.snapshot.kill.megabytes=…}
- * how much where members are killed: there the cluster is without a quorum until the data, which begins from the start,
- * has arrived, and puts have to go on before the test loses patience.
+ * Tests that a lagging member catches up from a snapshot under load and with small heaps, even if the sender or
+ * receiver is killed during the transfer.
+ *
+ * <p>{@code -Dquoin.snapshot.megabytes=2048} sets the data size. {@code -Dquoin.snapshot.kill.megabytes=…} sets it for
+ * the kill test. In that test the cluster has no quorum until the restarted transfer completes, so the transfer must
+ * fit within the timeout for puts to resume.
  */
 class SnapshotCatchUpIT {
     private static final int SLICE_MEGABYTES = 64;
@@ -28,16 +29,13 @@ class SnapshotCatchUpIT {
     private static final int KILL_MEGABYTES = Integer.getInteger("quoin.snapshot.kill.megabytes", SLICE_MEGABYTES);
     private static final Duration PATIENCE = Duration.ofSeconds(60 + Math.max(MEGABYTES, KILL_MEGABYTES) / 4);
 
-    /** So few that the load leaves them behind in a moment. */
+    /** The number of retained log entries, small enough that a stopped member soon needs a snapshot. */
     private static final int LOG_ENTRIES = 100;
 
-    /**
-     * What may come to be in memory beyond what was before: a cache that was not full, buffers and views, whatever the
-     * size of the data.
-     */
+    /** The sender's allowed memory growth for caches, buffers and read views. It is independent of the data size. */
     private static final int GROWTH_MIB = 256;
 
-    /** A node with this heap and caches, full to the brim. */
+    /** The memory use of a member whose heap and caches are full. */
     private static final int WHOLE_MIB = 768;
 
     private static final String HEAP = "-Xmx256m";
@@ -50,7 +48,7 @@ class SnapshotCatchUpIT {
     private final Table memory = new Table("member", "resident before [MiB]", "peak during [MiB]");
 
     @Test
-    void catchesUpWhilePutsGoOn() {
+    void catchesUpUnderWriteLoad() {
         try (Members members = members()) {
             long filled = fill(members, MEGABYTES);
             try (Load load = Load.on(members, filled)) {
@@ -74,7 +72,7 @@ class SnapshotCatchUpIT {
                 requireSentOnce(leader, slow);
                 load.awaitPuts(LOG_ENTRIES);
                 if (MEGABYTES > SLICE_MEGABYTES) {
-                    // Half a minute after it was replaced.
+                    // The old store is deleted 30 s after it was replaced.
                     Eventually.until("one store is left of two", () -> stores(slow) == 1);
                 }
                 load.verify();
@@ -129,7 +127,7 @@ class SnapshotCatchUpIT {
         }
     }
 
-    /** Stops one, and lets the others go on until none of them has the entries any more that it would need. */
+    /** Stops a follower and waits until the others have compacted the log entries that it needs. */
     private static Member fallBehind(Members members, Load load) {
         Member slow = members.others(members.leader()).getFirst();
         long last = raftIndex(slow);
@@ -147,7 +145,7 @@ class SnapshotCatchUpIT {
         }
     }
 
-    /** The index in the name of the oldest file of the log. */
+    /** Returns the index in the name of the oldest log segment. */
     static long firstIndexAtLeast(Member member) {
         try (Stream<Path> files = Files.list(member.spec().dataDir().resolve("member/wal"))) {
             return files.map(file -> SEGMENT.matcher(file.getFileName().toString()))
@@ -168,7 +166,7 @@ class SnapshotCatchUpIT {
         }
     }
 
-    /** Starts it, and stops what it is sent in the middle. */
+    /** Starts the member and cuts its link halfway through the snapshot. */
     private static void beginAndStop(Member slow) {
         slow.gate().cutAfter((long) KILL_MEGABYTES << 19);
         slow.launch();
@@ -184,7 +182,9 @@ class SnapshotCatchUpIT {
         Eventually.until(slow + " catches up", PATIENCE, () -> slow.revision() >= now);
     }
 
-    /** A snapshot, and not the log; and one, because the log waits for who is being sent one. */
+    /**
+     * Asserts that exactly one snapshot was sent. One suffices, because the leader retains its log during the transfer.
+     */
     private static void requireSentOnce(Member leader, Member to) {
         String receiver = Long.toHexString(to.id());
         assertThat(leader.node().log().soFar())

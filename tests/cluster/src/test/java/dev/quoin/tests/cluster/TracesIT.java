@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client's trace goes on in the cluster: a collector gets the parts of one put from all three members. */
+/** Tests trace propagation: a collector receives spans for one put from all three members. */
 class TracesIT {
     private static final String CLIENT = "b7ad6b7169203331";
     private static final String PUT = "0af7651916cd43dd8448eb211c80319c";
@@ -29,7 +29,7 @@ class TracesIT {
     Path folder;
 
     @Test
-    void onePutIsSeenOnThreeMembers() {
+    void tracesOnePutAcrossThreeMembers() {
         Optional<Path> program = Collector.program();
         Assumptions.assumeTrue(program.isPresent(), "no collector named by -Dquoin.collector");
         try (Collector collector =
@@ -52,7 +52,7 @@ class TracesIT {
                 RangeRequest get = RangeRequest.newBuilder().setKey(KEY).build();
                 client.with(traceparent(GET)).call(EtcdMethods.KV_RANGE, get, RangeResponse.class);
             }
-            // The call, what it waited for and its answer at one member; log and apply at each of the three.
+            // Expect call, queue and response spans from one member, and log and apply spans from all three.
             Eventually.until(
                     "all spans",
                     () -> of(collector, PUT).size() >= 9 && of(collector, GET).size() >= 2);

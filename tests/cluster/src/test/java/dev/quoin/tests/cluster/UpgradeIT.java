@@ -18,9 +18,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Clusters of earlier versions are upgraded one member after the other while clients write. {@code -Dquoin.former=…}
- * names distributions that {@code tests/cluster/former} has built, separated as in a path;
- * {@code -Dquoin.former.backends=…} the backends.
+ * Runs a rolling upgrade from earlier versions under write load.
+ *
+ * <p>{@code -Dquoin.former=…} lists distributions built by {@code tests/cluster/former}, separated like {@code PATH}
+ * entries. {@code -Dquoin.former.backends=…} selects the backends.
  */
 class UpgradeIT {
     private static final List<Path> FORMER = Arrays.stream(
@@ -38,7 +39,7 @@ class UpgradeIT {
     Path folder;
 
     @Test
-    void thereIsSomethingToUpgrade() {
+    void previousDistributionsExist() {
         Assumptions.assumeFalse(
                 FORMER.isEmpty(),
                 "no former distribution: build one with tests/cluster/former, and name it with" + " -Dquoin.former");
@@ -48,7 +49,7 @@ class UpgradeIT {
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("cases")
-    void oneMemberAfterTheOther(Path former, String backend) {
+    void rollingUpgradeLosesNoWrites(Path former, String backend) {
         ServerProgram today = ServerProgram.underTest();
         try (Members members = Members.founders(folder, SIZE)
                         .each(spec -> spec.program(ServerProgram.quoin(former)).flag("--backend", backend))
@@ -59,14 +60,14 @@ class UpgradeIT {
                 members.requireEqualHashes(member.revision());
             }
             load.verify();
-            // Later releases know the rules of table format 3.
+            // Later releases support table format 3.
             if (former.toString().contains("2faccaae")) {
                 isRefusedBy(former, members.get(0));
             }
         }
     }
 
-    /** The former version would go on by its own rules. */
+    /** Checks that the old version rejects the upgraded data, to which it would otherwise apply its old rules. */
     private static void isRefusedBy(Path former, Member member) {
         Eventually.until(
                 "the cluster's state is not for former versions any more",

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.zip.CRC32C;
 
-/** Watches everything on one member, from a revision on, and goes on behind what it has when the stream breaks. */
+/** Watches all keys on one member, and resumes after the last received revision if the stream breaks. */
 final class Watcher {
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
     private static final long LOOK_AGAIN_NANOS = 20_000_000;
@@ -27,12 +27,12 @@ final class Watcher {
         this.last = after;
     }
 
-    /** The last revision that it has whole. */
+    /** Returns the last revision that was received completely. */
     synchronized long last() {
         return last;
     }
 
-    /** All that it was told so far: of each event the revision and a sum of the whole, since there may be very many. */
+    /** Returns the revision and checksum of each received event. Whole events would use too much memory. */
     synchronized List<String> events() {
         return List.copyOf(events);
     }
@@ -56,7 +56,7 @@ final class Watcher {
                 note(watch.next(WatchResponse.class));
             }
         } catch (StatusRuntimeException e) {
-            // The member went; the next watch goes on where this one ended.
+            // The member stopped. The next watch resumes where this one ended.
         }
     }
 

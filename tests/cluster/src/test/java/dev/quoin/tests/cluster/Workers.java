@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
-/** Threads that each repeat a step until told to end, and the first thing that went wrong in one of them. */
+/** Runs threads that each repeat a step until stopped, and records the first failure. */
 final class Workers implements AutoCloseable {
-    /** A pause between steps leaves room for several long runs on a small machine. */
+    /** An optional pause between steps, so that several long runs fit on a small machine. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(Long.getLong("quoin.cluster.pause", 0));
 
     private final List<Thread> threads = new ArrayList<>();
@@ -28,14 +28,14 @@ final class Workers implements AutoCloseable {
         }));
     }
 
-    /** @throws AssertionError if something went wrong */
+    /** @throws AssertionError if a worker has failed */
     void check() {
         if (wrong.get() != null) {
             throw new AssertionError("a client found something wrong", wrong.get());
         }
     }
 
-    /** Ends them, each after its present step. */
+    /** Stops each worker after its current step. */
     @Override
     public void close() {
         ending = true;

@@ -1,2 +1,2 @@
-/** What a cluster promises when members die, come back, come and go, fall behind and are cut off. */
+/** Tests of cluster guarantees when members crash, restart, join, leave, lag or are partitioned. */
 package dev.quoin.tests.cluster;

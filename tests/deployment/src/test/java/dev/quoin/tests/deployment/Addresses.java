@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts free ports of the loopback in the place of the addresses that a file for three machines has. An address that
- * stands for the machine itself is another one on each of them. Names stay: a file of hosts leads them to this machine.
+ * Maps the addresses in a three-machine configuration to free loopback ports. Each member gets its own ports for local
+ * addresses such as 127.0.0.1. Host names are kept, because a hosts file resolves them to this machine.
  */
 final class Addresses {
     private static final Pattern NAME = Pattern.compile("[a-z]");
@@ -17,14 +17,12 @@ final class Addresses {
     private final Map<String, Integer> ports = new HashMap<>();
     private final Map<String, String> everywhere;
 
-    /**
-     * @param everywhere for each member's name, the host by which the others reach what it listens for on all addresses
-     */
+    /** @param everywhere maps each member name to the host at which peers reach its 0.0.0.0 listeners */
     Addresses(Map<String, String> everywhere) {
         this.everywhere = everywhere;
     }
 
-    /** An argument as this machine can take it. */
+    /** Rewrites the URLs in an argument for this machine. */
     String onLoopback(String member, String text) {
         return ADDRESS.matcher(text)
                 .replaceAll(address -> Matcher.quoteReplacement(address.group(1) + "://"
@@ -32,7 +30,7 @@ final class Addresses {
                         + port(member, address.group(2), Integer.parseInt(address.group(3)))));
     }
 
-    /** The port on this machine. */
+    /** Returns the local port assigned to an address. */
     int port(String member, String host, int port) {
         String reached = host.equals("0.0.0.0") ? everywhere.getOrDefault(member, host) : host;
         String key = reached.equals("127.0.0.1") ? member + "/" + reached : reached;

@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The alerts fire when they should, and only then. Needs Prometheus's {@code promtool} on {@code PATH}. */
+/** Tests that the alerts fire exactly when they should. Requires Prometheus's {@code promtool} on {@code PATH}. */
 class AlertsIT {
     private static final String CASES = "alerts-test.yaml";
 
@@ -21,7 +21,7 @@ class AlertsIT {
     private Path folder;
 
     @Test
-    void theyFireWhenTheyShould() throws IOException {
+    void alertsFireAsExpected() throws IOException {
         String promtool = OnPath.find("promtool").map(Path::toString).orElse("");
         assumeTrue(!promtool.isEmpty(), "no promtool on PATH: the alerts are not tried");
         Files.copy(Image.DEPLOY.resolve("monitoring/alerts.yaml"), folder.resolve("alerts.yaml"));

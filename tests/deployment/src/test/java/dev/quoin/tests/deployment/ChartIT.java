@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The manifests whose members the other tests start are what Helm makes of the chart. {@code -Dquoin.page.write=true}
- * writes them anew. Needs a {@code helm} on {@code PATH}.
+ * Checks that the manifests used by the other tests match the rendered Helm chart. Requires {@code helm} on
+ * {@code PATH}. {@code -Dquoin.page.write=true} regenerates the manifests.
  */
 class ChartIT {
     private static final Path CHART = Image.DEPLOY.resolve("kubernetes/chart");
@@ -24,7 +24,7 @@ class ChartIT {
             "# Helm makes these manifests of deploy/kubernetes/chart: helm template quoin chart\n";
 
     @Test
-    void theManifestsAreThoseOfTheChart() throws IOException {
+    void manifestsMatchChart() throws IOException {
         String made = render();
         if (Boolean.getBoolean("quoin.page.write")) {
             Files.writeString(RENDERED, HEAD + made.replaceAll("\n+---", "\n---"));
@@ -34,9 +34,9 @@ class ChartIT {
                 .containsExactlyInAnyOrderElementsOf(Manifest.documents(made));
     }
 
-    /** Another name, size and disk, and flags of the operator's. */
+    /** Overrides the replica count, the storage class and the flags. */
     @Test
-    void theValuesReachTheManifests() {
+    void chartAppliesValues() {
         List<Map<String, Object>> documents = Manifest.documents(render(
                 "--set=replicas=5", "--set=storage.className=fast", "--set=flags={--auto-compaction-retention=8h}"));
         Manifest set = new Manifest(documents.stream()

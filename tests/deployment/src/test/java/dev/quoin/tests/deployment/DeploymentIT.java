@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three members with the arguments out of the files in {@code deploy/}, in what the container file makes. Only
- * addresses, ports and folders are this machine's.
+ * Starts three members with the arguments from the files in {@code deploy/}, using the container image's file layout.
+ * Only addresses, ports and directories are adapted to this machine.
  */
 class DeploymentIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -26,7 +26,7 @@ class DeploymentIT {
     private Path folder;
 
     @Test
-    void theStaticPodOfKubeadm() throws Exception {
+    void kubeadmStaticPodsFormCluster() throws Exception {
         StaticPod pod = new StaticPod(folder);
         try (RunningMembers members = members()) {
             for (int node = 1; node <= 3; node++) {
@@ -35,14 +35,14 @@ class DeploymentIT {
             for (int node = 1; node <= 3; node++) {
                 pod.awaitReady(node, members);
             }
-            // Scripts look for the process so: pgrep -f '^etcd'.
+            // Scripts find the process with pgrep -f '^etcd'.
             assertThat(members.commandLine(0)).startsWith("etcd");
             assertListed(members, "https://127.0.0.1:" + pod.client(1), pod.credentials(), "cp1", "cp2", "cp3");
         }
     }
 
     @Test
-    void theSystemdUnit() throws Exception {
+    void systemdUnitsFormCluster() throws Exception {
         List<String> unit = Files.readAllLines(Image.DEPLOY.resolve("systemd/quoin.service"));
         String program = unit.stream()
                 .filter(line -> line.startsWith("ExecStart=/opt/quoin/bin/"))
@@ -86,10 +86,10 @@ class DeploymentIT {
             RunningMembers members, String endpoint, List<String> credentials, String... names) {
         List<String> words = new ArrayList<>(List.of("etcdctl", "--endpoints=" + endpoint));
         words.addAll(credentials);
-        // Machines that run tests can be slow.
+        // Test machines can be slow.
         words.addAll(List.of("--dial-timeout=30s", "--command-timeout=30s", "member", "list", "-w", "table"));
         CommandResult listed = members.command(words).run("", PATIENCE).expectSuccess();
-        // What scripts cut out of it: the third column is the status, the fourth the name.
+        // Parse the table as scripts do: the status is the third field and the name is the fourth.
         List<String> rows = listed.text()
                 .lines()
                 .filter(line -> line.contains("started"))

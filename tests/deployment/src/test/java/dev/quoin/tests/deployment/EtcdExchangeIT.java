@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * On two of three control plane nodes a Quoin takes the place of etcd, and on one of them the etcd comes back: by the
- * commands in docs/migration.md, which migrate-cluster prints too. Needs an etcd.
+ * Replaces etcd with Quoin on two of three control plane nodes, and rolls one of them back. Uses the commands in
+ * docs/migration.md, which migrate-cluster also prints. Requires etcd.
  */
 class EtcdExchangeIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -59,7 +59,7 @@ class EtcdExchangeIT {
     }
 
     @Test
-    void nodeAfterNodeAndOneBack() throws Exception {
+    void migratesTwoNodesAndRollsOneBack() throws Exception {
         List<String> there = commands("quoinutl import");
         List<String> back = commands("quoinutl export").stream()
                 .map(command -> command.replace("--etcd-version 3.6", "--etcd-version " + peer.version()))
@@ -77,7 +77,7 @@ class EtcdExchangeIT {
                 .isEqualTo("hello\n");
     }
 
-    /** Those of the page's block that has one of them. */
+    /** Returns the commands of the manual's code block that has a command with this prefix. */
     private static List<String> commands(String one) throws IOException {
         return Page.of("migration").section("With kubeadm").stream()
                 .map(step -> step.commands())
@@ -86,7 +86,7 @@ class EtcdExchangeIT {
                 .orElseThrow();
     }
 
-    /** The images have tags of their own. */
+    /** Asserts that migrate-cluster prints the commands, ignoring image tags. */
     private void assertPrinted(List<String> commands, String to) {
         assertThat(ask(3, "migrate-cluster", "--kubeadm", "--check", to).lines().map(String::strip))
                 .containsSubsequence(commands.stream()
@@ -103,7 +103,7 @@ class EtcdExchangeIT {
         }
     }
 
-    /** Starts or ends a node's pod, as the kubelet does when the manifest comes or goes. */
+    /** Starts or stops a node's pod when its manifest appears or disappears, as the kubelet does. */
     private void followManifest(int node) throws IOException {
         if (running[node] != null && !pod.isWanted(node)) {
             running[node].end();
@@ -113,7 +113,7 @@ class EtcdExchangeIT {
         }
     }
 
-    /** For an etcd of 3.5, the manifest says which flags kubeadm writes in place of others. */
+    /** Returns a node's command line. For etcd 3.5, it uses the alternative flags documented in the manifest. */
     private List<String> command(int node) throws IOException {
         List<String> words = new ArrayList<>(pod.command(node));
         if (peer.version().equals("3.5")) {
@@ -127,7 +127,7 @@ class EtcdExchangeIT {
         List<String> command =
                 new ArrayList<>(List.of("quoinctl", "--endpoints=https://127.0.0.1:" + pod.client(node)));
         command.addAll(pod.credentials());
-        // Machines that run tests can be slow.
+        // Test machines can be slow.
         command.addAll(List.of("--dial-timeout=1m", "--command-timeout=1m"));
         command.addAll(List.of(words));
         return quoins.command(command).run("", PATIENCE).expectSuccess().text();

@@ -7,17 +7,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What the container file makes of the built distribution, as a tree of folders.
+ * The file system of the container image, reproduced in a local directory from the built distribution.
  *
- * @param programs the folder with the programs that manifests call
+ * @param programs the directory of the executables that manifests call
  */
 record Image(Path programs) {
-    /** The folder of the files that this package tests. */
+    /** The directory of the files under test. */
     static final Path DEPLOY = Path.of("../../deploy").toAbsolutePath().normalize();
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /** Makes it in a new folder. */
+    /** Creates the image layout in a new directory. */
     static Image in(Path root) {
         Path distribution = ServerProgram.underTest().executable().getParent().getParent();
         new Command(List.of(DEPLOY.resolve("container/replay").toString(), distribution.toString(), root.toString()))

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the start scripts of other people's images do with {@code etcd} and {@code etcdctl}: variables alone, files of
- * certificates in the places where etcd makes them, and text that is cut apart by {@code grep} and {@code awk}.
+ * Uses {@code etcd} and {@code etcdctl} as the start scripts of third-party images do. They configure only through
+ * environment variables, expect etcd's auto-TLS file paths, and parse output with {@code grep} and {@code awk}.
  */
 class InstallerScriptsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -31,9 +31,9 @@ class InstallerScriptsIT {
     private final Ports first = Ports.free();
     private final Ports second = Ports.free();
 
-    /** As Bitnami's scripts found a cluster, make it secret, and add a member. */
+    /** Bootstraps a cluster, enables authentication and adds a member, as Bitnami's scripts do. */
     @Test
-    void aClusterGrowsByTheWordsOfMemberAdd() {
+    void memberJoinsWithVariablesFromMemberAdd() {
         try (RunningMembers members = new RunningMembers(programs)) {
             members.start(
                     List.of("etcd"),
@@ -66,7 +66,7 @@ class InstallerScriptsIT {
         }
     }
 
-    /** Among them what OpenShift's pods have. */
+    /** Returns a member's environment, including the variables that OpenShift's pods set. */
     private Map<String, String> variables(String name, Ports ports, Map<String, String> more) {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("ETCD_NAME", name);
@@ -93,7 +93,7 @@ class InstallerScriptsIT {
         return folder.resolve(name);
     }
 
-    /** Runs a line of a script, with etcdctl set up by variables and the files that etcd makes for itself. */
+    /** Runs a shell command, with etcdctl configured through environment variables to use the auto-TLS certificates. */
     private String sh(String line) {
         Path made = data("m1").resolve("fixtures/client");
         return new Command(List.of("sh", "-c", "PATH=" + programs + ":$PATH; " + line))

@@ -10,7 +10,7 @@ import java.util.stream.StreamSupport;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** A manifest of Kubernetes, as far as a machine without Kubernetes can follow it. */
+/** A parsed Kubernetes manifest, with the parts needed to run it without Kubernetes. */
 record Manifest(Map<String, Object> document) {
     /** Reads the first document of a kind. */
     static Manifest of(Path file, String kind) throws IOException {
@@ -21,7 +21,7 @@ record Manifest(Map<String, Object> document) {
                 .orElseThrow(() -> new AssertionError("no " + kind + " in " + file));
     }
 
-    /** All documents of a text. */
+    /** Parses all YAML documents in the text. */
     static List<Map<String, Object>> documents(String text) {
         Load load = new Load(LoadSettings.builder().build());
         return StreamSupport.stream(load.loadAllFromString(text).spliterator(), false)
@@ -34,7 +34,7 @@ record Manifest(Map<String, Object> document) {
         return (Map<String, Object>) value;
     }
 
-    /** The section of this name at the top. */
+    /** Returns a top-level section. */
     Map<String, Object> section(String name) {
         return map(document.get(name));
     }
@@ -46,13 +46,13 @@ record Manifest(Map<String, Object> document) {
         return map(((List<?>) pod.get("containers")).getFirst());
     }
 
-    /** The command line of the container. */
+    /** Returns the container's command line. */
     @SuppressWarnings("unchecked")
     List<String> command() {
         return (List<String>) container().get("command");
     }
 
-    /** The variables of the container that have a value in the manifest. */
+    /** Returns the container's environment variables that have a literal value. */
     Map<String, String> variables() {
         Map<String, String> variables = new LinkedHashMap<>();
         for (Object entry : (List<?>) container().get("env")) {
@@ -63,7 +63,7 @@ record Manifest(Map<String, Object> document) {
         return variables;
     }
 
-    /** The path that a probe asks for. */
+    /** Returns the HTTP path of a probe. */
     String probe(String name) {
         return String.valueOf(map(map(container().get(name)).get("httpGet")).get("path"));
     }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Programs of others that this machine may have. */
+/** Finds optional third-party programs on {@code PATH}. */
 final class OnPath {
     private OnPath() {}
 

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Pods of the StatefulSet in {@code deploy/}: each is a process with folders in the place of its volumes. Names,
- * certificates, variables and the start script are those of the manifests.
+ * Runs the pods of the StatefulSet in {@code deploy/} as local processes, with directories as volumes. Names,
+ * certificates, environment variables and the start script come from the manifests.
  */
 final class Pods implements AutoCloseable {
     private static final Path MANIFESTS = Image.DEPLOY.resolve("kubernetes/statefulset.yaml");
@@ -31,7 +31,7 @@ final class Pods implements AutoCloseable {
     private final RunningMembers members;
     private final Path folder;
 
-    /** @param folder where volumes and mounted files lie */
+    /** @param folder the directory for volumes and mounted files */
     Pods(Image image, Path folder) throws IOException {
         this.folder = folder;
         members = new RunningMembers(image.programs());
@@ -48,7 +48,7 @@ final class Pods implements AutoCloseable {
         issue(Files.createDirectories(folder.resolve("etc/tls")));
     }
 
-    /** Does what cert-manager does with the manifest of a certificate. */
+    /** Issues the certificate that the manifest requests, as cert-manager would. */
     private static void issue(Path secret) throws IOException {
         Map<String, Object> wanted = Manifest.of(MANIFESTS, "Certificate").section("spec");
         Authority authority = Authority.named("quoin-ca");
@@ -71,14 +71,14 @@ final class Pods implements AutoCloseable {
                         set.command().stream().map(word -> here(pod, word)).toList(), variables(pod)));
     }
 
-    /** Waits until Kubernetes would call it started and alive. */
+    /** Waits until the pod's startup and liveness probes succeed. */
     void awaitReady(String pod) throws InterruptedException {
         int port = addresses.port(pod, "0.0.0.0", METRICS);
         members.awaitOk(port, set.probe("startupProbe"));
         members.awaitOk(port, set.probe("livenessProbe"));
     }
 
-    /** Ends a pod and starts it again with an empty volume. */
+    /** Restarts a pod with an empty volume. */
     void loseVolume(String pod) throws IOException {
         running.get(pod).end();
         try (Stream<Path> files = Files.walk(folder.resolve(pod))) {
@@ -89,11 +89,11 @@ final class Pods implements AutoCloseable {
         start(pod);
     }
 
-    /** What a command prints that runs in a pod, as by {@code kubectl exec}. */
+    /** Runs a command in a pod, like {@code kubectl exec}, and returns its output. */
     String run(String pod, String command) {
         var there = members.command(List.of("sh", "-c", command));
         variables(pod).forEach(there::with);
-        // Machines that run tests can be slow.
+        // Test machines can be slow.
         there.with("ETCDCTL_DIAL_TIMEOUT", "1m").with("ETCDCTL_COMMAND_TIMEOUT", "1m");
         return there.run("", PATIENCE).expectSuccess().text();
     }
@@ -114,7 +114,7 @@ final class Pods implements AutoCloseable {
                         .replace("/etc/quoin", folder.resolve("etc").toString()));
     }
 
-    /** What each has written on standard error. */
+    /** Returns the lines that a pod has written to standard error. */
     List<String> errors(String pod) {
         return new ArrayList<>(running.get(pod).errors().soFar());
     }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Members that were started by nothing but a command line and variables. */
+/** Runs members from only a command line and environment variables. */
 class RunningMembers implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -23,7 +23,7 @@ class RunningMembers implements AutoCloseable {
     private final List<BackgroundCommand> running = new ArrayList<>();
     private final HttpClient client = HttpClient.newHttpClient();
 
-    /** @param programs the folder where the first word of a command line is looked for */
+    /** @param programs the directory to search first for executables */
     RunningMembers(Path programs) {
         this.programs = programs;
     }
@@ -35,7 +35,7 @@ class RunningMembers implements AutoCloseable {
         return running.getLast();
     }
 
-    /** A command line in the image, whose programs come before those of the machine. */
+    /** Creates a command that prefers the image's programs to the host's. */
     Command command(List<String> words) {
         List<String> whole = new ArrayList<>(words);
         Path program = programs.resolve(words.getFirst());
@@ -45,13 +45,13 @@ class RunningMembers implements AutoCloseable {
         return new Command(whole).with("PATH", programs + ":" + System.getenv("PATH"));
     }
 
-    /** How a member is seen by others, with blanks between the words. */
+    /** Returns a member's command line as other processes see it, separated by spaces. */
     String commandLine(int member) throws IOException {
         return Files.readString(Path.of("/proc/" + running.get(member).pid() + "/cmdline"))
                 .replace('\0', ' ');
     }
 
-    /** Asks until the answer is 200. */
+    /** Polls an HTTP endpoint until it returns 200. */
     void awaitOk(int port, String path) throws InterruptedException {
         URI page = URI.create("http://127.0.0.1:" + port + path);
         long end = System.nanoTime() + PATIENCE.toNanos();

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The members of the StatefulSet found a cluster, grow, and one comes back after it has lost its volume, by the steps
- * in the manifest.
+ * Bootstraps the StatefulSet, recovers a member that lost its volume by following the steps in the manifest, and scales
+ * up.
  */
 class StatefulSetIT {
     private static final String LOST = "quoin-1";
@@ -57,7 +57,7 @@ class StatefulSetIT {
         }
     }
 
-    /** The ids of the members that have started, by name. */
+    /** Returns the member IDs by name, and asserts that all members have started. */
     private static Map<String, String> members(Pods pods) {
         Map<String, String> members = new TreeMap<>();
         pods.run("quoin-0", "quoinctl member list")

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The static pod that kubeadm writes, on one of three control plane nodes, which are folders of this machine. */
+/** Simulates kubeadm's static pod on three control plane nodes, each represented by a local directory. */
 final class StaticPod {
     static final Path FILE = Image.DEPLOY.resolve("kubernetes/static-pod.yaml");
 
@@ -22,7 +22,7 @@ final class StaticPod {
     private final Path folder;
     private final Path keys;
 
-    /** @param folder where each node has a folder of its name, and all share one with certificates */
+    /** @param folder the parent of the node directories and the shared certificate directory */
     StaticPod(Path folder) throws IOException {
         this.folder = folder;
         keys = Files.createDirectory(folder.resolve("pki"));
@@ -43,17 +43,17 @@ final class StaticPod {
         return folder.resolve("cp" + node + "/manifests/etcd.yaml");
     }
 
-    /** A node runs a pod as long as it has the manifest. */
+    /** Returns true if the node has the manifest, in which case the kubelet would run the pod. */
     boolean isWanted(int node) {
         return Files.exists(manifest(node));
     }
 
-    /** The image in the manifest says which program a node runs. */
+    /** Returns true if the node's manifest names a Quoin image. */
     boolean isQuoin(int node) throws IOException {
         return Files.readString(manifest(node)).contains("image: quoin:");
     }
 
-    /** The command line of a node, from 1 to 3. */
+    /** Returns the command line of node 1, 2 or 3. */
     List<String> command(int node) {
         String host = "10.0.0." + node;
         return pod.command().stream()
@@ -63,7 +63,7 @@ final class StaticPod {
                 .toList();
     }
 
-    /** A text with the folders of a node in the place of the system's. */
+    /** Replaces system paths in the text with the node's directories. */
     String here(int node, String text) {
         return text.replace("/var/lib/", folder + "/cp" + node + "/")
                 .replace("/etc/kubernetes/pki/etcd", keys.toString())
@@ -71,7 +71,7 @@ final class StaticPod {
                 .replace("/root/", folder + "/cp" + node + "/root/");
     }
 
-    /** The flags that kubeadm writes for an etcd of 3.5 in the place of two others, by the comment in the manifest. */
+    /** Returns the two alternative flags that kubeadm writes for etcd 3.5, from a comment in the manifest. */
     static List<String> flagsOf35() throws IOException {
         return FLAG_OF_3_5
                 .matcher(Files.readString(FILE))
@@ -80,7 +80,7 @@ final class StaticPod {
                 .toList();
     }
 
-    /** How a client shows who it is, and knows the members. */
+    /** Returns the client's TLS flags. */
     List<String> credentials() {
         return List.of(
                 "--cacert=" + keys.resolve("ca.crt"),
@@ -92,7 +92,7 @@ final class StaticPod {
         return addresses.port("cp" + node, "10.0.0." + node, CLIENT);
     }
 
-    /** Waits until Kubernetes would call a node's pod started and alive. */
+    /** Waits until the startup and liveness probes of a node's pod succeed. */
     void awaitReady(int node, RunningMembers members) throws InterruptedException {
         int port = addresses.port("cp" + node, "127.0.0.1", METRICS);
         members.awaitOk(port, pod.probe("startupProbe"));

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The commands that stand in the comments of a file, each on a line of its own and indented. */
+/** Extracts the indented commands from a file's comments, one command per line. */
 final class Steps {
     private static final Pattern COMMAND = Pattern.compile("(?m)^# {2,}(?:\\d+\\. )?((?:kubectl|mv|quoin\\w*) .*)$");
 

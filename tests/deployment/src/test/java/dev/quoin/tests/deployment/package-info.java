@@ -1,2 +1,2 @@
-/** The files of {@code deploy/}, used as they are. */
+/** Tests that use the files in {@code deploy/} as shipped. */
 package dev.quoin.tests.deployment;

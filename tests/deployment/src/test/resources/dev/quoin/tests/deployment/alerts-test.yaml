@@ -2,7 +2,7 @@
 rule_files: [alerts.yaml]
 evaluation_interval: 1m
 tests:
-  # Of three members one is down, and later two.
+  # One of three members is down, and later two are.
   - interval: 1m
     input_series:
       - { series: 'up{job="quoin",instance="m1"}', values: '1+0x60' }
@@ -31,7 +31,7 @@ tests:
         exp_alerts:
           - exp_labels: { job: quoin, severity: critical }
             exp_annotations: { summary: "The cluster has lost its majority: it refuses writes." }
-  # Alarms, as a node shows them: both kinds always, with 1 for one that is raised.
+  # A member always exports both alarm types, with the value 1 if the alarm is active.
   - interval: 1m
     input_series:
       - { series: 'etcd_debugging_server_alarms{job="quoin",instance="m1",alarm_type="CORRUPT",server_id="1"}', values: '0+0x5 1+0x5' }

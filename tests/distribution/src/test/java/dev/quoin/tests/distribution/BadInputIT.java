@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator's first mistakes: each gets one line that names what was wrong. Prints them as a table. */
+/** Tests that each common operator mistake produces a one-line error that names the problem. Prints a table of them. */
 class BadInputIT {
     private static final int USAGE = 2;
     private static final int FAILED = 1;
@@ -30,7 +30,7 @@ class BadInputIT {
     }
 
     @Test
-    void arguments() throws Exception {
+    void reportsInvalidArguments() throws Exception {
         fails(USAGE, "flag provided but not defined: -nosuch", "--nosuch=1");
         fails(USAGE, "flag needs an argument: -name", "--name");
         fails(FAILED, "\"serve\" is not a valid flag", "serve");
@@ -57,7 +57,7 @@ class BadInputIT {
     }
 
     @Test
-    void knobs() throws Exception {
+    void reportsUnknownTuningKnob() throws Exception {
         ProcessBuilder node = Tree.built()
                 .command(
                         "--listen-peer-urls=http://127.0.0.1:0",
@@ -74,7 +74,7 @@ class BadInputIT {
     }
 
     @Test
-    void plugins() throws Exception {
+    void reportsInvalidPluginSettings() throws Exception {
         fails(FAILED, "unknown backend \"nosuch\" for --backend: found lmdb, mapdb, rocksdb", "--backend=nosuch");
         fails(FAILED, "unknown consensus \"nosuch\" for --consensus: found raft, shared-log", "--consensus=nosuch");
         fails(
@@ -89,7 +89,7 @@ class BadInputIT {
     }
 
     @Test
-    void urls() throws Exception {
+    void reportsInvalidUrls() throws Exception {
         fails(
                 USAGE,
                 "invalid value \"localhost\" for --listen-client-urls: URL scheme must be http, https, unix, or unixs: localhost",
@@ -114,7 +114,7 @@ class BadInputIT {
     }
 
     @Test
-    void aPortInUse() throws Exception {
+    void reportsPortInUse() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String url = "http://127.0.0.1:" + taken.getLocalPort();
             failsNaming(url, "--listen-client-urls=" + url, "--advertise-client-urls=" + url);
@@ -130,7 +130,7 @@ class BadInputIT {
     }
 
     @Test
-    void dataDirectories() throws Exception {
+    void reportsUnusableDataDirectories() throws Exception {
         Path photos = Files.createDirectory(folder.resolve("photos"));
         Files.createFile(photos.resolve("cat.jpg"));
         fails(
@@ -152,7 +152,7 @@ class BadInputIT {
     }
 
     @Test
-    void aDataDirectoryInUse() throws Exception {
+    void reportsDataDirectoryInUse() throws Exception {
         Path data = folder.resolve("data");
         try (RunningNode node = RunningNode.start(Tree.built().command("--data-dir=" + data))) {
             assertThat(node.address()).isNotEmpty();
@@ -161,7 +161,7 @@ class BadInputIT {
     }
 
     @Test
-    void aDamagedDataDirectory() throws Exception {
+    void reportsDamagedDataDirectory() throws Exception {
         Path data = folder.resolve("data");
         try (RunningNode node = RunningNode.start(Tree.built().command("--data-dir=" + data))) {
             node.stop();
@@ -176,7 +176,7 @@ class BadInputIT {
     }
 
     @Test
-    void variables() throws Exception {
+    void reportsConflictingVariable() throws Exception {
         ProcessBuilder command = Tree.built().command("--name=a");
         command.environment().put("ETCD_NAME", "b");
         Outcome outcome = Outcome.of(command.directory(folder.toFile()));
@@ -202,7 +202,7 @@ class BadInputIT {
 
     private Outcome run(String... arguments) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of(arguments));
-        // Other nodes of this machine may have the default port.
+        // Another process on this machine may be using the default port.
         if (all.stream().noneMatch(argument -> argument.startsWith("--listen-peer-urls"))) {
             all.addFirst("--listen-peer-urls=http://127.0.0.1:0");
         }

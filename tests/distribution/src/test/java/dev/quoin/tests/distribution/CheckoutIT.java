@@ -11,12 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script at the top of a checkout, over a build that only takes a moment. */
+/** Tests the {@code quoin} script in the repository root, using a stub build. */
 class CheckoutIT {
     @TempDir
     private Path root;
 
-    /** The entry is there long before the build is done, and takes away the mark of an unfinished one. */
+    /** The launcher exists long before the build finishes, so it does not prove that the build is complete. */
     @Test
     void anInterruptedBuildIsRepeated() throws Exception {
         script("quoin", Files.readString(Path.of("../../quoin")));

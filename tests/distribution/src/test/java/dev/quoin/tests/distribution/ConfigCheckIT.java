@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code quoin config --check} says of a configuration what a start would say, and changes nothing. */
+/** Tests that {@code quoin config --check} reports the same errors as a real start and changes no files. */
 class ConfigCheckIT {
     @TempDir
     private Path folder;
@@ -42,7 +42,7 @@ class ConfigCheckIT {
                 "--log-outputs=default,stderr",
                 "--max-txn-ops=0"
             })
-    void aCheckSaysWhatAStartWouldSay(String mistake) throws Exception {
+    void checkReportsSameErrorAsStartup(String mistake) throws Exception {
         List<Path> before = files();
         List<String> arguments = new ArrayList<>(List.of("--data-dir=data", "--listen-peer-urls=http://127.0.0.1:0"));
         arguments.addAll(List.of(mistake.split(" ")));
@@ -56,7 +56,7 @@ class ConfigCheckIT {
     }
 
     @Test
-    void whatCanBeStartedIsSaidToBe() throws Exception {
+    void acceptsValidConfiguration() throws Exception {
         List<Path> before = files();
         Outcome check = run(Stream.of("config", "--check", "--auto-tls", "--data-dir=data", "--log-outputs=new.log"));
         assertThat(check.messages()).isEmpty();
@@ -64,9 +64,9 @@ class ConfigCheckIT {
         assertThat(files()).isEqualTo(before);
     }
 
-    /** Whoever takes away the sign before a key of the file that comes along changes nothing. */
+    /** Uncommenting any key in the bundled configuration file must not change the configuration. */
     @Test
-    void theFileThatComesAlongShowsTheDefaults() throws Exception {
+    void bundledFileShowsDefaults() throws Exception {
         String text = Files.readString(Tree.built().home().resolve("conf/quoin.yaml"));
         Matcher commented = Pattern.compile("(?m)^#([a-z0-9-]+:.*)$").matcher(text);
         Path file = Files.writeString(folder.resolve("all.yaml"), commented.replaceAll("$1"));
@@ -74,7 +74,7 @@ class ConfigCheckIT {
         assertThat(values("--config-file=" + file)).isEqualTo(values());
     }
 
-    /** Names and values, without their origins. */
+    /** Returns the configured names and values without their sources. */
     private List<String> values(String... arguments) throws IOException, InterruptedException {
         Outcome outcome = run(Stream.concat(Stream.of("config"), Stream.of(arguments)));
         assertThat(outcome.messages()).isEmpty();
@@ -84,7 +84,7 @@ class ConfigCheckIT {
                 .toList();
     }
 
-    /** By the flag's own check, by one of all flags together, and by one that comes with the start. */
+    /** Covers errors from single-flag validation, cross-flag validation and startup. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -93,7 +93,7 @@ class ConfigCheckIT {
                 "ETCD_HEARTBEAT_INTERVAL=0",
                 "QUOIN_AUDIT_POLICY=policy.yaml"
             })
-    void aFaultyVariableIsToldByItsName(String variable) throws Exception {
+    void errorNamesInvalidVariable(String variable) throws Exception {
         String name = variable.substring(0, variable.indexOf('='));
         ProcessBuilder command = Tree.built().command("--data-dir=data").directory(folder.toFile());
         command.environment().put(name, variable.substring(name.length() + 1));
@@ -104,7 +104,7 @@ class ConfigCheckIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"plugins --help", "config --help", "config --name=a -h"})
-    void commandsExplainThemselves(String command) throws Exception {
+    void subcommandsPrintHelp(String command) throws Exception {
         Outcome outcome = run(Stream.of(command.split(" ")));
         assertThat(outcome.exitCode()).isZero();
         assertThat(outcome.messages()).isEmpty();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the launcher does, and what it was built with. */
+/** Tests the launcher script and the contents of the distribution. */
 class LauncherIT {
     @TempDir
     private Path folder;
@@ -29,10 +29,10 @@ class LauncherIT {
     }
 
     @Test
-    void theVersionIsEtcdsThenOursAndNeedsNoJava() throws Exception {
+    void printsEtcdAndQuoinVersionsWithoutJava() throws Exception {
         ProcessBuilder command = tree.command("--version");
         command.environment().put("JAVA_HOME", "/nowhere");
-        // Enough for the shell script; there is no java in it.
+        // This PATH has the tools that the script needs, but no java.
         Path bin = Files.createDirectory(folder.resolve("bin"));
         for (String tool : new String[] {"sh", "cat", "uname", "tr", "readlink", "dirname"}) {
             Files.createSymbolicLink(bin.resolve(tool), Path.of("/usr/bin", tool));
@@ -49,7 +49,7 @@ class LauncherIT {
     }
 
     @Test
-    void linksAndOtherFoldersDoNotConfuseIt() throws Exception {
+    void runsThroughSymlinkFromAnotherDirectory() throws Exception {
         Path link =
                 Files.createSymbolicLink(folder.resolve("my-quoin"), tree.home().resolve("compat/bin/etcd"));
         Outcome outcome = Outcome.of(new ProcessBuilder(link.toString(), "--version").directory(folder.toFile()));
@@ -57,7 +57,7 @@ class LauncherIT {
     }
 
     @Test
-    void pluginsAreListedWithWhereTheyAreAndWhatTheyTake() throws Exception {
+    void listsPluginsWithPathsAndFlags() throws Exception {
         Outcome outcome = Outcome.of(tree.command("plugins"));
         assertThat(outcome.exitCode()).isZero();
         assertThat(outcome.errors()).isEmpty();
@@ -71,9 +71,9 @@ class LauncherIT {
                 .contains("\"kind\":\"backend\",\"name\":\"rocksdb\"", "\"state\":\"default\"", "\"vendor\":\"Quoin\"");
     }
 
-    /** With this option, java ends when its cache cannot be used. */
+    /** With {@code -XX:AOTMode=on}, the JVM exits if it cannot use the AOT cache. */
     @Test
-    void theCacheMadeByTheBuildFitsInAnyFolderAndOneThatDoesNotIsPassedOverInSilence() throws Exception {
+    void aotCacheIsRelocatableAndIgnoredIfIncompatible() throws Exception {
         Tree moved = Tree.copyTo(folder.resolve("moved"));
         for (Tree place : List.of(tree, moved)) {
             ProcessBuilder strict = place.command("plugins");
@@ -88,7 +88,7 @@ class LauncherIT {
     }
 
     @Test
-    void theConfigurationIsShownWithItsOrigins() throws Exception {
+    void showsConfigurationWithSources() throws Exception {
         ProcessBuilder shown = tree.command("config", "--name=m1", "--backend=lmdb");
         shown.environment().put("ETCD_DATA_DIR", "/data/m1");
         assertThat(Outcome.of(shown).output())
@@ -100,7 +100,7 @@ class LauncherIT {
     }
 
     @Test
-    void aFileIsWrittenThatSaysTheSame() throws Exception {
+    void exportsEquivalentConfigurationFile() throws Exception {
         Outcome written = Outcome.of(tree.command("config", "--yaml", "--name=m1", "--backend=lmdb"));
         Path file = Files.writeString(folder.resolve("quoin.yaml"), written.output());
         assertThat(written.output()).contains("\nname: m1\n", "\n#lmdb-max-size: 64GiB\n");
@@ -115,10 +115,10 @@ class LauncherIT {
                         "quoin: " + file + ": unknown backend \"stone\" for --backend: found lmdb, mapdb, rocksdb");
     }
 
-    /** They leave no room for what the cache holds. */
+    /** These sizes leave no space for the objects in the AOT cache. */
     @ParameterizedTest
     @ValueSource(strings = {"-Xmn96m", "-Xmn31m", "-XX:NewSize=96m"})
-    void sizesOfTheYoungGenerationAreTaken(String option) throws Exception {
+    void acceptsYoungGenerationSizes(String option) throws Exception {
         ProcessBuilder command = tree.command("plugins");
         command.environment().put("QUOIN_JAVA_OPTS", option);
         Outcome outcome = Outcome.of(command);
@@ -126,9 +126,9 @@ class LauncherIT {
         assertThat(outcome.output()).containsPattern("backend +rocksdb");
     }
 
-    /** Where two plugins need the same library, each has the same file: Java takes the one that it finds first. */
+    /** Plugins that share a library must ship identical files, because Java loads the first copy that it finds. */
     @Test
-    void noModuleIsInTwoFoldersUnlessItIsTheSame() throws IOException {
+    void duplicateModulesAreIdentical() throws IOException {
         Map<String, Path> whereIs = new TreeMap<>();
         for (Path part : Tree.list(tree.home().resolve("plugins"))) {
             add(whereIs, part);

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log of a member as {@code quoinutl log dump} shows it. */
+/** Tests {@code quoinutl log dump} on a member's log. */
 class LogDumpIT {
     private static final Pattern COMMIT = Pattern.compile("\\{\"commit\":(\\d+)}");
     private static final Pattern ENTRY =
@@ -35,7 +35,7 @@ class LogDumpIT {
     private Path folder;
 
     @Test
-    void showsEveryPutBesideTheRunningMemberAndAfterwards() throws Exception {
+    void dumpsEveryPutWhileRunningAndAfterKill() throws Exception {
         Path data = folder.resolve("data");
         Set<String> files;
         try (RunningNode node = RunningNode.start(tree.command("--data-dir=" + data))) {
@@ -59,7 +59,7 @@ class LogDumpIT {
     }
 
     @Test
-    void reachesBackToTheBeginningUntilItsFilesAreTooMany() throws Exception {
+    void retainsWholeLogUntilMaxWals() throws Exception {
         Path data = folder.resolve("data");
         try (RunningNode node = RunningNode.start(tree.command(
                 "--data-dir=" + data,
@@ -106,7 +106,7 @@ class LogDumpIT {
     }
 
     @Test
-    void isKeptWithinASizeToo() throws Exception {
+    void logStaysWithinSizeLimit() throws Exception {
         Path data = folder.resolve("data");
         String large = "v".repeat(100_000);
         try (RunningNode node = RunningNode.start(tree.command(
@@ -145,7 +145,7 @@ class LogDumpIT {
     }
 
     @Test
-    void damageIsNamedBehindWhatStandsBeforeIt() throws Exception {
+    void reportsDamageAfterDumpingValidEntries() throws Exception {
         Path data = folder.resolve("data");
         try (RunningNode node = RunningNode.start(tree.command("--data-dir=" + data))) {
             for (int i = 0; i < PUTS; i++) {
@@ -173,7 +173,7 @@ class LogDumpIT {
     }
 
     @Test
-    void mistakesAreAnsweredByOneLine() throws Exception {
+    void reportsMistakesInOneLine() throws Exception {
         Path none = folder.resolve("none");
         refused("there is no data directory " + none, 1, "log", "dump", "--data-dir", none.toString());
         refused(folder + " is not a data directory of Quoin", 1, "log", "dump", "--data-dir=" + folder);
@@ -193,7 +193,7 @@ class LogDumpIT {
     }
 
     @Test
-    void helpIsGivenBehindATool() throws Exception {
+    void subcommandPrintsHelp() throws Exception {
         Outcome help = utl("log", "dump", "--help");
         assertThat(help.exitCode()).isZero();
         assertThat(help.output()).contains("quoin utl log dump --data-dir DIR");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The memory budget reaches java and the parts of the node, however it is given. */
+/** Tests that the memory budget is applied to the JVM and the member's components, however it is configured. */
 class MemoryIT {
     private final Tree tree = Tree.built();
 
@@ -18,7 +18,7 @@ class MemoryIT {
     private Path folder;
 
     @Test
-    void theSplitIsShown() throws Exception {
+    void showsBudgetBreakdown() throws Exception {
         assertThat(config("--memory=1GiB"))
                 .containsPattern("memory +1GiB +flag")
                 .containsPattern("memory: 1GiB")
@@ -39,7 +39,7 @@ class MemoryIT {
     }
 
     @Test
-    void aSmallOneMakesEverythingSmaller() throws Exception {
+    void smallBudgetShrinksAllComponents() throws Exception {
         Path file = Files.writeString(folder.resolve("quoin.yaml"), "name: m1\nmemory: '224MiB' # of 256\n");
         assertThat(config("--config-file=" + file))
                 .containsPattern("heap +84MiB")
@@ -48,9 +48,9 @@ class MemoryIT {
                 .containsPattern("raft-max-uncommitted-bytes +21MiB +default");
     }
 
-    /** With a mark before the text, and carriage returns. */
+    /** The file has a byte order mark and CRLF line endings. */
     @Test
-    void aFileFromWindowsCounts() throws Exception {
+    void acceptsWindowsFileFormat() throws Exception {
         Path file = Files.writeString(folder.resolve("windows.yaml"), "\uFEFFmemory: 512MiB\r\nname: m1\r\n");
         assertThat(config("--config-file=" + file)).containsPattern("memory +512MiB +file");
         ProcessBuilder command = tree.command("config");
@@ -59,7 +59,7 @@ class MemoryIT {
     }
 
     @Test
-    void whatIsGivenCountsForItsPart() throws Exception {
+    void explicitSizesOverrideBudget() throws Exception {
         ProcessBuilder command = tree.command("config", "--memory=1GiB", "--rocksdb-block-cache-size=512MiB");
         command.environment().put("QUOIN_JAVA_OPTS", "-Xmx400m -Xlog:disable");
         assertThat(Outcome.of(command).output())
@@ -69,17 +69,17 @@ class MemoryIT {
     }
 
     @Test
-    void whatIsNoSizeOrTooSmallIsRefused() throws Exception {
+    void rejectsInvalidOrTooSmallBudget() throws Exception {
         assertThat(Outcome.of(tree.command("--memory=much")).messages())
                 .containsExactly("quoin: invalid value \"much\" for --memory: not a number of bytes");
         assertThat(Outcome.of(tree.command("--memory=100MiB")).messages())
                 .containsExactly("quoin: invalid value \"100MiB\" for --memory: must be at least 192MiB");
     }
 
-    /** With AOTMode=on java ends where it cannot use the cache. */
+    /** With {@code -XX:AOTMode=on}, the JVM exits if it cannot use the AOT cache. */
     @ParameterizedTest
     @ValueSource(strings = {"192MiB", "500MiB", "64GiB"})
-    void theStartCacheHoldsForEverySize(String size) throws IOException, InterruptedException {
+    void aotCacheWorksWithEveryBudget(String size) throws IOException, InterruptedException {
         ProcessBuilder command = tree.command("plugins");
         command.environment().put("QUOIN_JAVA_OPTS", "-XX:AOTMode=on");
         command.environment().put("QUOIN_MEMORY", size);

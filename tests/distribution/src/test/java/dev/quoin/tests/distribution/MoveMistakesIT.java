@@ -12,7 +12,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What can be wrong when data moves from or to etcd is told in one line, and nothing is touched. */
+/** Tests that import, export and restore report each mistake in one line and change no files. */
 class MoveMistakesIT {
     private final Tree tree = Tree.built();
 
@@ -20,7 +20,7 @@ class MoveMistakesIT {
     private Path folder;
 
     @Test
-    void arguments() throws Exception {
+    void rejectsInvalidArguments() throws Exception {
         refused("usage: quoin utl migrate | log dump | snapshot restore", 2);
         refused("unknown argument \"moove\"", 2, "moove");
         refused("usage: quoin utl", 2, "snapshot");
@@ -47,7 +47,7 @@ class MoveMistakesIT {
     }
 
     @Test
-    void files() throws Exception {
+    void rejectsInvalidFiles() throws Exception {
         Path none = folder.resolve("none");
         refused("cannot access file " + none + ": no such file or directory", 1, "snapshot", "status", none.toString());
         Path text = Files.writeString(folder.resolve("text"), "no database, but as long as one might be. ".repeat(500));
@@ -88,7 +88,7 @@ class MoveMistakesIT {
     }
 
     @Test
-    void folders() throws Exception {
+    void rejectsInvalidDirectories() throws Exception {
         Path full = Files.createDirectory(folder.resolve("full"));
         Files.writeString(full.resolve("mine"), "precious");
         String target = "--data-dir=" + full;

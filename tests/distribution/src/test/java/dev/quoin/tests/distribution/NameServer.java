@@ -13,16 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Answers questions for SRV records over UDP on the loopback; for names that it does not know, that they do not exist.
- */
+/** A DNS server for SRV queries over UDP on the loopback interface. It returns NXDOMAIN for unknown names. */
 final class NameServer implements AutoCloseable {
     private static final int HEADER = 12;
     private static final int RESPONSE = 0x8180;
     private static final int NO_SUCH_NAME = 3;
     private static final int SRV = 33;
     private static final int IN = 1;
-    /** Where the question's name stands, as a pointer to it. */
+    /** A DNS compression pointer to the name in the question section. */
     private static final int NAME_POINTER = 0xC00C;
 
     private final Map<String, List<Target>> targets = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -34,17 +32,17 @@ final class NameServer implements AutoCloseable {
         Thread.ofPlatform().name("name server").daemon().start(this::serve);
     }
 
-    /** The URL by which the JDK's client is told of it. */
+    /** Returns the provider URL for the JDK's DNS client. */
     String url() {
         return "dns://127.0.0.1:" + socket.getLocalPort();
     }
 
-    /** A service is offered at localhost on this port, too. */
+    /** Adds an SRV record for a port on localhost. */
     void add(String name, int port) {
         add(name, "localhost", port);
     }
 
-    /** A service is offered at this port of a host, whose name has one label, too. */
+    /** Adds an SRV record. The host name must be a single label. */
     synchronized void add(String name, String host, int port) {
         targets.computeIfAbsent(name, n -> new ArrayList<>()).add(new Target(host, port));
     }
@@ -58,7 +56,7 @@ final class NameServer implements AutoCloseable {
                 byte[] answer = answer(packet.getData(), packet.getLength());
                 socket.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
             } catch (IOException e) {
-                // Closed.
+                // The socket was closed.
             }
         }
     }

@@ -14,14 +14,14 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** The socket on which systemd hears from a service. */
+/** Simulates systemd's notification socket. */
 final class NotifySocket implements AutoCloseable {
     private static final int AF_UNIX = 1;
     private static final int SOCK_DGRAM = 2;
     private static final int SOL_SOCKET = 1;
     private static final int SO_RCVTIMEO = 20;
 
-    /** A guard against a hang, not a measure. */
+    /** Guards against a hang and does not measure performance. */
     private static final long PATIENCE_SECONDS = 60;
 
     private final int socket;
@@ -30,7 +30,7 @@ final class NotifySocket implements AutoCloseable {
         this.socket = socket;
     }
 
-    /** Listens at a file, or at a name that begins with {@code @}. */
+    /** Binds to a path, or to an abstract socket if the name starts with {@code @}. */
     static NotifySocket bind(String name) throws Throwable {
         int socket =
                 (int) function("socket", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT).invokeExact(AF_UNIX, SOCK_DGRAM, 0);
@@ -53,7 +53,7 @@ final class NotifySocket implements AutoCloseable {
         return new NotifySocket(socket);
     }
 
-    /** The next message, for which it waits. */
+    /** Waits for the next message. */
     String receive() throws Throwable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment message = arena.allocate(1024);

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator sees of a running node when asked for: its threads, and slow requests in its log. */
+/** Tests the opt-in diagnostics of a running member: thread dumps and slow request logging. */
 class ObservingIT {
     private final Tree tree = Tree.built();
 
@@ -19,7 +19,7 @@ class ObservingIT {
     private Path folder;
 
     @Test
-    void threadsAreShownOnRequestAlone() throws Exception {
+    void threadDumpRequiresEnablePprof() throws Exception {
         try (RunningNode node =
                 RunningNode.start(tree.command("--data-dir=" + folder.resolve("open"), "--enable-pprof"))) {
             HttpResponse<String> threads = get(node, "/debug/threads");

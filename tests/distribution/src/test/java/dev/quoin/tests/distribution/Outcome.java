@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What a process that ended by itself left behind. */
+/** The exit code and output of a finished process. */
 record Outcome(int exitCode, String output, String errors) {
-    /** A guard against a hang, not a measure. */
+    /** Guards against a hang and does not measure performance. */
     private static final long PATIENCE_SECONDS = 60;
 
     static Outcome of(ProcessBuilder command) throws IOException, InterruptedException {
@@ -31,7 +31,7 @@ record Outcome(int exitCode, String output, String errors) {
         }
     }
 
-    /** What was written to standard error, without log lines. */
+    /** Returns the lines on standard error, excluding JSON log lines. */
     List<String> messages() {
         return errors.lines().filter(line -> !line.startsWith("{")).toList();
     }

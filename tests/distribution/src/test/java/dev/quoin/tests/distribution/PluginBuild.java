@@ -18,8 +18,8 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * Builds plugins as somebody outside this repository would: with the JDK's compiler against the published api jar and
- * nothing else. Sources come from the {@code third-party} resources, with words replaced.
+ * Builds plugins as a third party would, with only the JDK compiler and the published API jar. Sources come from the
+ * {@code third-party} resources, with text substitutions.
  */
 final class PluginBuild {
     private final Path folder;
@@ -37,7 +37,7 @@ final class PluginBuild {
         return new PluginBuild(folder);
     }
 
-    /** Compiles against the same api under another version number. */
+    /** Compiles against a copy of the API with a different version number. */
     PluginBuild forApi(String version) throws IOException {
         Path api = folder.resolve("api-" + version + ".jar");
         Files.copy(Path.of(path.removeFirst()), api);
@@ -51,7 +51,7 @@ final class PluginBuild {
         return this;
     }
 
-    /** Adds a source of the resources; every pair replaces a word. */
+    /** Adds a source file from the resources. The replacements are pairs of old and new text. */
     PluginBuild source(String name, String... replacements) {
         String text = read("third-party/" + name.substring(name.lastIndexOf('/') + 1) + ".txt");
         for (int i = 0; i < replacements.length; i += 2) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plugins in a folder of the operator's, beside a distribution that stays as it is. */
+/** Tests loading plugins from a directory outside the distribution. */
 class PluginDirIT {
     private static final String SERVICE = "META-INF/services/dev.quoin.api.storage.StorageBackendProvider";
 
@@ -25,7 +25,7 @@ class PluginDirIT {
     }
 
     @Test
-    void aPluginThereIsListedAndServes() throws Exception {
+    void loadsPluginFromPluginDir() throws Exception {
         Path jar = treemap();
         Outcome listed = Outcome.of(Tree.built().command("plugins", "--plugin-dir=" + plugins));
         assertThat(listed.errors()).isEmpty();
@@ -39,7 +39,7 @@ class PluginDirIT {
     }
 
     @Test
-    void aVariableAndAFileNameItToo() throws Exception {
+    void readsPluginDirFromVariableAndFile() throws Exception {
         treemap();
         ProcessBuilder byVariable = Tree.built().command("plugins");
         byVariable.environment().put("QUOIN_PLUGIN_DIR", plugins.toString());
@@ -52,7 +52,7 @@ class PluginDirIT {
     }
 
     @Test
-    void halfAPluginIsNamed() throws Exception {
+    void reportsIncompletePlugin() throws Exception {
         byte[] whole = Files.readAllBytes(treemap());
         Files.write(plugins.resolve("treemap.jar"), Arrays.copyOf(whole, whole.length / 2));
         assertThat(said(plugins))
@@ -66,7 +66,7 @@ class PluginDirIT {
     }
 
     @Test
-    void aFolderThatIsNotThereIsNamed() throws Exception {
+    void reportsMissingPluginDir() throws Exception {
         assertThat(said(folder.resolve("none")))
                 .isEqualTo("quoin: there is no plugin folder " + folder + "/none: make it, or leave --plugin-dir out");
     }

@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What an operator is told of a plugin that is broken: one line that names its jar and what helps. The output has them
- * as a table.
+ * Tests that a broken plugin produces a one-line error with the jar name and a remedy. Prints a table of the errors.
  */
 class PluginFaultsIT {
     private static final List<String> TABLE = new ArrayList<>();
@@ -48,7 +47,7 @@ class PluginFaultsIT {
     }
 
     @Test
-    void aMissingModule() throws Exception {
+    void reportsMissingModule() throws Exception {
         Path library = PluginBuild.in(folder)
                 .source("com/example/library/Library.java")
                 .text("module-info.java", "module com.example.library { exports com.example.library; }")
@@ -64,25 +63,25 @@ class PluginFaultsIT {
     }
 
     @Test
-    void aNameThatAnotherHas() throws Exception {
+    void reportsDuplicateName() throws Exception {
         treemap("\"treemap\"", "\"rocksdb\"").text("module-info.java", MODULE).jar(tree.plugin("treemap.jar"));
         expect("duplicate name", "two plugins provide backend \"rocksdb\"", "remove one");
     }
 
     @Test
-    void anApiThatIsNewer() throws Exception {
+    void reportsNewerApi() throws Exception {
         treemap("motto", "motto").forApi("9.1").text("module-info.java", MODULE).jar(tree.plugin("treemap.jar"));
         expect("api too new", "it was built for version 9.1 of the api", "take a newer Quoin");
     }
 
     @Test
-    void anApiThatIsOlder() throws Exception {
+    void reportsOlderApi() throws Exception {
         treemap("motto", "motto").forApi("0.0").text("module-info.java", MODULE).jar(tree.plugin("treemap.jar"));
         expect("api too old", "it was built for version 0.0 of the api", "take a newer version of the plugin");
     }
 
     @Test
-    void aProviderForAContractWithOtherMethods() throws Exception {
+    void reportsIncompatibleProvider() throws Exception {
         PluginBuild.in(folder)
                 .source("com/example/treemap/TreeMapBackend.java")
                 .source("com/example/treemap/TreeMapCursor.java")
@@ -106,9 +105,9 @@ class PluginFaultsIT {
         expect("other methods", "it lacks the method open of", "take a version of the plugin that was built for it");
     }
 
-    /** What a provider makes shows only when it is used. */
+    /** An incompatible class that a provider creates is detected only when it is used. */
     @Test
-    void aStoreForAContractWithOtherMethods() throws Exception {
+    void reportsIncompatibleStore() throws Exception {
         PluginBuild.in(folder)
                 .source("com/example/treemap/TreeMapBackend.java", "long appliedIndex()", "long lastIndex()")
                 .source("com/example/treemap/TreeMapCursor.java")
@@ -142,7 +141,7 @@ class PluginFaultsIT {
     }
 
     @Test
-    void aProviderThatThrows() throws Exception {
+    void reportsProviderException() throws Exception {
         treemap("return \"treemap\";", "throw new IllegalStateException(\"no licence\");")
                 .text("module-info.java", MODULE)
                 .jar(tree.plugin("treemap.jar"));
@@ -150,7 +149,7 @@ class PluginFaultsIT {
     }
 
     @Test
-    void aProviderThatThrowsWhenItIsOpened() throws Exception {
+    void reportsExceptionDuringOpen() throws Exception {
         treemap(
                         "return new TreeMapBackend",
                         "if (true) throw new NullPointerException(\"disk\"); return new TreeMapBackend")
@@ -160,7 +159,7 @@ class PluginFaultsIT {
     }
 
     @Test
-    void aNativeLibraryThatIsNotThere() throws Exception {
+    void reportsMissingNativeLibrary() throws Exception {
         treemap("return new TreeMapBackend", "System.loadLibrary(\"treemap\"); return new TreeMapBackend")
                 .text("module-info.java", MODULE)
                 .jar(tree.plugin("treemap.jar"));
@@ -168,7 +167,7 @@ class PluginFaultsIT {
     }
 
     @Test
-    void twoVersionsOfALibrary() throws Exception {
+    void reportsDuplicateLibrary() throws Exception {
         treemap("motto", "motto").text("module-info.java", MODULE).jar(tree.plugin("treemap/treemap.jar"));
         for (String version : List.of("1.0", "1.1")) {
             PluginBuild.in(folder)

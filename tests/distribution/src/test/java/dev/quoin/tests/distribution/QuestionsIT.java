@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code quoin} tells about itself: its flags, one plugin, and what is configured beyond the defaults. */
+/** Tests the commands that show flags, plugin details and non-default settings. */
 class QuestionsIT {
     private static final int MAIN_FLAGS = 20;
 
@@ -17,7 +17,7 @@ class QuestionsIT {
     private final Tree tree = Tree.built();
 
     @Test
-    void helpShowsTheFlagsThatMostNodesNeed() throws Exception {
+    void helpShowsCommonFlags() throws Exception {
         Outcome outcome = Outcome.of(tree.command("--help"));
         assertThat(outcome.exitCode()).isZero();
         assertThat(outcome.output())
@@ -29,9 +29,9 @@ class QuestionsIT {
                 .hasSize(MAIN_FLAGS);
     }
 
-    /** Scripts look for a flag of etcd's in what {@code etcd --help} prints. */
+    /** Scripts search the output of {@code etcd --help} for etcd's flags. */
     @Test
-    void allFlagsAreShownOnRequestAndInThePlaceOfEtcd() throws Exception {
+    void helpAllAndEtcdHelpShowAllFlags() throws Exception {
         String all = Outcome.of(tree.command("--help", "all")).output();
         assertThat(all)
                 .contains("--log-level <debug|info|warn|error|panic|fatal>  (info)")
@@ -62,7 +62,7 @@ class QuestionsIT {
     }
 
     @Test
-    void aPluginThatIsNotThereIsNamed() throws Exception {
+    void reportsUnknownPlugin() throws Exception {
         Outcome stone = Outcome.of(tree.command("plugins", "stone"));
         assertThat(stone.exitCode()).isEqualTo(2);
         assertThat(stone.messages()).hasSize(1);
@@ -74,7 +74,7 @@ class QuestionsIT {
     }
 
     @Test
-    void whatDiffersFromTheDefaultsIsShown() throws Exception {
+    void showsNonDefaultSettings() throws Exception {
         ProcessBuilder changed =
                 tree.command("config", "--changed", "--name=m1", "--log-level=info", "--compact-hash-check-time=60s");
         changed.environment().put("ETCD_MAX_TXN_OPS", "500");
@@ -86,7 +86,7 @@ class QuestionsIT {
     }
 
     @Test
-    void whatDiffersCanBecomeAFile() throws Exception {
+    void exportsNonDefaultSettings() throws Exception {
         Outcome written = Outcome.of(tree.command("config", "--changed", "--yaml", "--name=m1", "--backend=lmdb"));
         assertThat(written.output().lines().filter(line -> !line.startsWith("#")))
                 .containsExactly("name: m1", "backend: lmdb");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What quoinctl does over more than one request: copying, finding members, going on without one, proving who it is. */
+/** Tests quoinctl features beyond single requests: mirroring, discovery, failover and client certificates. */
 class QuoinctlIT {
     private static final Tree TREE = Tree.built();
 
@@ -50,9 +50,9 @@ class QuoinctlIT {
         return outcome.output();
     }
 
-    /** What is there, what comes, and what goes, under another prefix. */
+    /** Existing keys, new keys and deletions are mirrored under another prefix. */
     @Test
-    void aMirrorCopiesAndKeepsOn() throws Exception {
+    void mirrorCopiesKeysAndFollowsChanges() throws Exception {
         node.put("from/old", "1");
         node.put("from/gone", "1");
         try (RunningNode other = RunningNode.start(TREE.command("--data-dir=" + folder.resolve("other")))) {
@@ -89,7 +89,7 @@ class QuoinctlIT {
     }
 
     @Test
-    void aMemberThatDoesNotAnswerIsPassedOver() throws Exception {
+    void skipsUnreachableEndpoint() throws Exception {
         node.put("key", "value");
         int nobody;
         try (ServerSocket free = new ServerSocket(0)) {
@@ -105,7 +105,7 @@ class QuoinctlIT {
     }
 
     @Test
-    void membersAreFoundByTheirDomain() throws Exception {
+    void discoversEndpointsThroughSrv() throws Exception {
         node.put("key", "value");
         try (NameServer names = new NameServer()) {
             int port = Integer.parseInt(node.address().replaceFirst(".*:", ""));
@@ -121,7 +121,7 @@ class QuoinctlIT {
     }
 
     @Test
-    void aCertificateSaysWhoAsks() throws Exception {
+    void authenticatesWithClientCertificate() throws Exception {
         Authority authority = Authority.named("ca");
         authority.certificate("server").hosts("127.0.0.1").issue().write(folder, "server");
         authority.certificate("client").issue().write(folder, "client");
@@ -165,7 +165,7 @@ class QuoinctlIT {
         return "--" + what + "=" + folder.resolve(name + (what.equals("cert") ? ".crt" : ".key"));
     }
 
-    /** The shell that is everywhere; the scripts of the others hold the same words. */
+    /** Runs only bash, which is always installed. The other shells' scripts are checked for the same words. */
     @Test
     void bashCompletesCommandsAndFlags() throws Exception {
         Path script = java.nio.file.Files.writeString(folder.resolve("completion"), run("completion", "bash"));

@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 
-/** A plugin with a provider for each extension point, built as it was when the api was released. */
+/** Builds a plugin with a provider for each extension point against the released API. */
 final class ReleasedPlugin {
-    /** The signatures of the release, against which tests/architecture holds the api. */
+    /** The released API signatures, which tests/architecture also compares with the current API. */
     private static final Path API = Path.of("../architecture/released/api/dev.quoin.api.jar");
 
     private static final List<String> SOURCES = List.of(
@@ -30,7 +30,7 @@ final class ReleasedPlugin {
 
     private ReleasedPlugin() {}
 
-    /** Compiles it in a folder, and writes its jar. */
+    /** Compiles the plugin in a directory and writes its jar. */
     static void build(Path folder, Path jar) throws IOException {
         Path classes = Files.createDirectory(folder.resolve("classes"));
         List<String> words = new ArrayList<>(List.of("-d", classes.toString(), "--module-path", API.toString()));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A plugin that was built for the released api is dropped in and serves: all of a node's choices are its own. */
+/** Runs a member that uses a plugin built against the released API for every extension point. */
 class ReleasedPluginIT {
     private static final Pattern SHARED = Pattern.compile("\"traffic\":\"grpc\\+http\".*\"address\":\"([^\"]+)\"");
 
@@ -46,7 +46,7 @@ class ReleasedPluginIT {
                         "--enable-distributed-tracing",
                         "--data-dir=" + folder.resolve("data")));
                 HttpClient client = HttpClient.newHttpClient()) {
-            // The transport of the plugin has a port of its own, and is the first that the log names.
+            // The plugin's transport has its own port, which is logged first.
             assertThat(knock(node.address())).isEqualTo("UNARY");
             String shared = "http://" + sharedAddress(node);
             assertThat(ask(client, HttpRequest.newBuilder(URI.create(shared + "/hello"))))
@@ -68,7 +68,7 @@ class ReleasedPluginIT {
         }
     }
 
-    /** The port of the transports that come along, which the log names next. */
+    /** Returns the address of the built-in transports, which is logged second. */
     private static String sharedAddress(RunningNode node) {
         while (node.process().isAlive()) {
             Matcher line = SHARED.matcher(String.join("\n", node.log()));

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A node started from a distribution, on ports of its own choice, and a client for it. */
+/** A member started from a distribution on ephemeral ports, with a client for it. */
 final class RunningNode implements AutoCloseable {
     private static final Pattern SERVING = Pattern.compile("\"serving client traffic.*\"address\":\"([^\"]+)\"");
     private static final long PATIENCE_SECONDS = 60;
@@ -39,7 +39,7 @@ final class RunningNode implements AutoCloseable {
         this.channel = NettyChannelBuilder.forTarget(address).usePlaintext().build();
     }
 
-    /** Starts a node in a data directory and waits until it serves. */
+    /** Starts a member and waits until it serves clients. */
     static RunningNode start(ProcessBuilder command) throws IOException {
         command.command()
                 .addAll(List.of(
@@ -66,7 +66,7 @@ final class RunningNode implements AutoCloseable {
         return address;
     }
 
-    /** What it has logged so far; all of it once it has ended. */
+    /** Returns the log so far. The log is complete after the process has exited. */
     List<String> log() {
         return log;
     }
@@ -107,9 +107,9 @@ final class RunningNode implements AutoCloseable {
         return ByteString.copyFromUtf8(text);
     }
 
-    /** Asks it to stop and waits for its end. */
+    /** Sends SIGTERM, waits for the process to exit, and returns the exit code. */
     int stop() throws InterruptedException {
-        // Unlike the process itself, its handle leaves the log readable to the end.
+        // Unlike Process.destroy, the handle leaves the log stream open.
         process.toHandle().destroy();
         return awaitEnd();
     }
@@ -122,7 +122,7 @@ final class RunningNode implements AutoCloseable {
         return process.exitValue();
     }
 
-    /** Ends it as a crash of the machine's other programs would: without a word. */
+    /** Kills the process with SIGKILL. */
     void kill() throws InterruptedException {
         process.toHandle().destroyForcibly();
         awaitEnd();

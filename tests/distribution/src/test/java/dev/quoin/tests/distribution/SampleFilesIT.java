@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The keys and values of the sample files that came with etcd 3.3 to 3.7 configure a node. */
+/** Tests that the settings in the sample configuration files of etcd 3.3 to 3.7 are accepted. */
 class SampleFilesIT {
     private static final String ALL = """
             name: 'default'
@@ -85,7 +85,7 @@ class SampleFilesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"3.3", "3.4", "3.5", "3.6", "3.7"})
-    void eachIsTaken(String version) throws Exception {
+    void acceptsEachSampleFile(String version) throws Exception {
         Outcome outcome = Outcome.of(Tree.built()
                 .command("config", "--config-file=" + sample(version))
                 .directory(folder.toFile()));
@@ -96,9 +96,9 @@ class SampleFilesIT {
                 .containsPattern("enable-pprof +true +file ");
     }
 
-    /** A node on ports of its own, so that another one on this machine does not matter. */
+    /** Uses ephemeral ports to avoid conflicts with other processes on this machine. */
     @Test
-    void aNodeStartsAndSaysWhatHappensInPlaceOfFormerKeys() throws Exception {
+    void startsAndWarnsAboutObsoleteKeys() throws Exception {
         Path file = sample("3.4");
         Files.writeString(
                 file,

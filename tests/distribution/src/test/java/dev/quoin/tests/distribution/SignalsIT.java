@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a node ends, and what it leaves behind. */
+/** Tests how a member shuts down and which files it leaves. */
 class SignalsIT {
     private static final int BY_SIGTERM = 128 + 15;
 
@@ -19,7 +19,7 @@ class SignalsIT {
     private Path folder;
 
     @Test
-    void sigtermStopsItByThatSignal() throws Exception {
+    void exitsWithSigtermStatus() throws Exception {
         try (RunningNode node = start()) {
             node.put("a", "1");
             assertThat(node.stop()).isEqualTo(BY_SIGTERM);
@@ -29,10 +29,10 @@ class SignalsIT {
         }
     }
 
-    /** As a unit of systemd wants it that has Type=notify, such as etcd's. */
+    /** A systemd unit with {@code Type=notify}, such as etcd's, requires these notifications. */
     @ParameterizedTest
     @ValueSource(strings = {"FOLDER/notify", "@quoin-signals-it"})
-    void systemdIsToldWhenItServesAndWhenItEnds(String name) throws Throwable {
+    void notifiesSystemdWhenReadyAndStopping(String name) throws Throwable {
         String address = name.replace("FOLDER", folder.toString());
         ProcessBuilder command = Tree.built().command("--data-dir=" + folder.resolve("data"));
         command.environment().put("NOTIFY_SOCKET", address);
@@ -46,7 +46,7 @@ class SignalsIT {
     }
 
     @Test
-    void theLauncherBecomesTheNode() throws Exception {
+    void launcherExecsJava() throws Exception {
         try (RunningNode node = start()) {
             assertThat(node.process().info().command().orElseThrow()).endsWith("/bin/java");
             assertThat(node.process().children()).isEmpty();
@@ -54,7 +54,7 @@ class SignalsIT {
     }
 
     @Test
-    void whatWasAcknowledgedIsThereAfterStopAndAfterKill() throws Exception {
+    void acknowledgedWritesSurviveStopAndKill() throws Exception {
         try (RunningNode node = start()) {
             node.put("a", "1");
             node.stop();
@@ -71,7 +71,7 @@ class SignalsIT {
     }
 
     @Test
-    void nothingButRegularFilesIsInTheDataDirectory() throws Exception {
+    void dataDirectoryHasNoSpecialFiles() throws Exception {
         try (RunningNode node = start()) {
             node.put("a", "1");
             assertThat(oddFiles()).isEmpty();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The initial cluster from a name server. */
+/** Tests bootstrapping from DNS SRV records. */
 class SrvDiscoveryIT {
     private static final String NO_SUCH_HOST = "no-such-host";
 
@@ -40,7 +40,7 @@ class SrvDiscoveryIT {
             assertThat(node.log()).anyMatch(line -> line.contains("\"node\":\"m0=http://localhost:" + port + "\""));
             node.stop();
         }
-        // With data of its own it asks nobody any more.
+        // A member that already has data does not query DNS.
         names.close();
         ProcessBuilder again = command("example.test", "http://127.0.0.1:" + port);
         try (RunningNode node = RunningNode.start(again)) {
@@ -49,7 +49,7 @@ class SrvDiscoveryIT {
     }
 
     @Test
-    void aSuffixTellsClustersApart() throws Exception {
+    void srvNameSuffixSelectsCluster() throws Exception {
         int port = freePort();
         names.add("_etcd-server-blue._tcp.example.test", port);
         ProcessBuilder blue = command("example.test", "http://127.0.0.1:" + port);
@@ -60,7 +60,7 @@ class SrvDiscoveryIT {
     }
 
     @Test
-    void aMemberWithCertificatesIsFoundAsOne() throws Exception {
+    void discoversTlsMember() throws Exception {
         int port = freePort();
         names.add("_etcd-server-ssl._tcp.secure.test", port);
         ProcessBuilder secure = command("secure.test", "https://127.0.0.1:" + port);
@@ -72,7 +72,7 @@ class SrvDiscoveryIT {
     }
 
     @Test
-    void aMemberWithoutAnAddressIsOneOfTheClusterAllTheSame() throws Exception {
+    void includesMemberWithUnresolvableHost() throws Exception {
         int port = freePort();
         names.add("_etcd-server._tcp.example.test", NO_SUCH_HOST, port);
         names.add("_etcd-server._tcp.example.test", port);
@@ -80,7 +80,7 @@ class SrvDiscoveryIT {
         command.command()
                 .addAll(List.of("--listen-peer-urls=http://127.0.0.1:0", "--listen-client-urls=http://127.0.0.1:0"));
         command.command().add("--advertise-client-urls=http://127.0.0.1:2379");
-        // With one of two members it does not come so far that it serves.
+        // One member of two has no quorum, so it never becomes ready.
         Process node = command.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
         String self = "\"node\":\"m0=http://localhost:" + port + "\"";
         List<String> log = new ArrayList<>();
@@ -95,7 +95,7 @@ class SrvDiscoveryIT {
     }
 
     @Test
-    void whatDoesNotFitIsToldInOneLine() throws Exception {
+    void reportsDiscoveryErrorsInOneLine() throws Exception {
         int port = freePort();
         refused(
                 command("nowhere.test", "http://127.0.0.1:" + port),

@@ -9,9 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The AOT caches of the build hold the classes of a start, and their training keeps away from a member's data. */
+/** Tests that the AOT caches contain the startup classes, and that training them does not touch a member's data. */
 class StartCacheIT {
-    /** Of thousands. Java caches a few classes never, and races decide on a few more. */
+    /** Out of thousands of classes. The JVM never caches a few, and a few more depend on timing. */
     private static final int MOST_FROM_JARS = 10;
 
     @TempDir
@@ -20,7 +20,7 @@ class StartCacheIT {
     private final Tree tree = Tree.built();
 
     @Test
-    void nodeAndQuoinctlLoadNextToNothingFromJarsUntilTheFirstAnswer() throws Exception {
+    void startupLoadsAlmostAllClassesFromAotCache() throws Exception {
         Path ofNode = folder.resolve("node.log");
         Path ofClient = folder.resolve("quoinctl.log");
         ProcessBuilder start = tree.command("--data-dir=" + folder.resolve("data"));
@@ -34,7 +34,7 @@ class StartCacheIT {
     }
 
     @Test
-    void aConfigurationFileChoosesPluginsAndNothingElse() throws Exception {
+    void trainingReadsOnlyPluginChoicesFromConfigFile() throws Exception {
         String settings = "backend: 'nosuch'\r\nheartbeat-interval: soon\r\ndata-dir: " + folder.resolve("data");
         Path file = Files.writeString(folder.resolve("quoin.yaml"), settings);
         Outcome outcome = Outcome.of(script("make-cache", "--config-file=" + file));

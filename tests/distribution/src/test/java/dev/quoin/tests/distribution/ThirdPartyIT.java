@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plugins that somebody else built are dropped in, found, listed and used; and mistakes with them are named. */
+/** Tests that third-party plugins are found, listed and used, and that installation mistakes are reported. */
 class ThirdPartyIT {
     private static final String SERVICE = "META-INF/services/dev.quoin.api.storage.StorageBackendProvider";
     private static final String MODULE = """
@@ -62,8 +62,8 @@ class ThirdPartyIT {
     }
 
     @Test
-    void aFolderBringsDependenciesOfItsOwnEvenWithoutDescriptors() throws Exception {
-        // org.jctools.core is in lib too; the plugin's own must win, and an automatic module must not see both.
+    void pluginDirectoryBundlesAutomaticModules() throws Exception {
+        // org.jctools.core is also in lib. The plugin's copy must win, and an automatic module must not see both.
         Path library = PluginBuild.in(folder)
                 .source("com/example/library/Library.java", "VERSION", "its own")
                 .text("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nAutomatic-Module-Name: org.jctools.core\n\n")
@@ -78,8 +78,8 @@ class ThirdPartyIT {
     }
 
     @Test
-    void aBackendBundlesThePartsThatBackendsShare() throws Exception {
-        // They are in lib too, for the backends that come with the distribution; the plugin's own must win.
+    void backendUsesItsOwnSupportJar() throws Exception {
+        // This jar is also in lib, for the bundled backends. The plugin's copy must win.
         Path parts = Tree.built().jar("lib", "quoin-backend-support");
         Files.createDirectories(tree.plugin("treemap"));
         Files.copy(parts, tree.plugin("treemap/quoin-backend-support.jar"));
@@ -95,7 +95,7 @@ class ThirdPartyIT {
         assertServesFrom("--treemap-motto=unused", "growing its own");
     }
 
-    /** Drivers and clients of databases look for their parts by the class loader of the thread. */
+    /** Database drivers and clients load their components through the thread's context class loader. */
     @Test
     void aPluginIsOpenedWithItsOwnClassLoader() throws Exception {
         treemap(
@@ -125,7 +125,7 @@ class ThirdPartyIT {
         assertServesFrom("--treemap-motto=unused", "growing by service");
     }
 
-    /** With a descriptor and without; one that names the provider under both of its extension points has it once. */
+    /** Runs with and without a module descriptor. A provider declared under both extension points is loaded once. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -134,7 +134,7 @@ class ThirdPartyIT {
                         + " provides dev.quoin.api.transport.ClientTransportProvider with com.example.hello.Hello;",
                 ""
             })
-    void pagesAreAPlugin(String provides) throws Exception {
+    void pluginProvidesHttpEndpoints(String provides) throws Exception {
         PluginBuild plugin = PluginBuild.in(folder).source("com/example/hello/Hello.java");
         if (provides.isEmpty()) {
             plugin.text("META-INF/services/dev.quoin.api.transport.PagesProvider", "com.example.hello.Hello\n");
@@ -155,7 +155,7 @@ class ThirdPartyIT {
     }
 
     @Test
-    void twoPluginsOfOneNameFailNamingBoth() throws Exception {
+    void reportsDuplicatePluginName() throws Exception {
         treemap("com.example.treemap", "com.example.one")
                 .text(SERVICE, "com.example.one.TreeMapProvider\n")
                 .jar(tree.plugin("one.jar"));
@@ -173,7 +173,7 @@ class ThirdPartyIT {
     }
 
     @Test
-    void oneModuleInTwoPluginsFailsNamingBoth() throws Exception {
+    void reportsSameModuleInTwoPlugins() throws Exception {
         treemap().text("module-info.java", MODULE).jar(tree.plugin("a-1.0.jar"));
         treemap().text("module-info.java", MODULE).jar(tree.plugin("b/a-1.1.jar"));
         assertFails(
@@ -183,7 +183,7 @@ class ThirdPartyIT {
     }
 
     @Test
-    void oneModuleInTwoJarsOfAPluginFailsNamingBoth() throws Exception {
+    void reportsSameModuleInTwoJars() throws Exception {
         treemap().text("module-info.java", MODULE).jar(tree.plugin("a/a-1.0.jar"));
         treemap().text("module-info.java", MODULE).jar(tree.plugin("a/a-1.1.jar"));
         assertFails(
@@ -193,7 +193,7 @@ class ThirdPartyIT {
     }
 
     @Test
-    void aJarThatProvidesNothingIsNamed() throws Exception {
+    void reportsJarWithoutProviders() throws Exception {
         PluginBuild.in(folder).source("com/example/library/Library.java").jar(tree.plugin("library.jar"));
         assertFails(
                 node(),
@@ -203,7 +203,7 @@ class ThirdPartyIT {
     }
 
     @Test
-    void aPluginThatCannotBeLoadedIsNamed() throws Exception {
+    void reportsUnloadablePlugin() throws Exception {
         treemap().text(SERVICE, "com.example.treemap.Nobody\n").jar(tree.plugin("treemap.jar"));
         Outcome outcome = plugins();
         assertThat(outcome.exitCode()).isEqualTo(1);

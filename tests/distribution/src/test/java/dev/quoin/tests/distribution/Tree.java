@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A distribution to start: the built one, or a copy of it in a temporary folder that plugins can be dropped into. */
+/** A distribution to run: either the built one, or a temporary copy in which tests can install plugins. */
 record Tree(Path home) {
     static Tree built() {
         return new Tree(
                 Path.of(System.getProperty("quoin.home")).toAbsolutePath().normalize());
     }
 
-    /** A copy whose jars are links to the built ones. */
+    /** Creates a copy whose jars are links to the built ones. */
     static Tree copyTo(Path folder) throws IOException {
         Path built = built().home();
         Path home = Files.createDirectories(folder);
@@ -31,7 +31,7 @@ record Tree(Path home) {
         return new Tree(home);
     }
 
-    /** Where a plugin of this name lies or is to be dropped. */
+    /** Returns the installation path for a plugin. */
     Path plugin(String name) {
         return home.resolve("plugins").resolve(name);
     }
@@ -53,7 +53,7 @@ record Tree(Path home) {
         return builder;
     }
 
-    /** Removes links from a temporary folder before JUnit does, which would remark on each. */
+    /** Deletes the symbolic links in a temporary directory, which JUnit would warn about during cleanup. */
     static void unlink(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path link : files.filter(Files::isSymbolicLink).toList()) {

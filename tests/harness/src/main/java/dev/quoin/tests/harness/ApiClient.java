@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The API of a node, message by message, on one connection. It adds nothing: no retry, no default, no balancing.
- * Answers are handed over on the connection's own thread, which must not be blocked.
+ * A raw gRPC client with one connection and no retries, defaults or load balancing. Responses are delivered on the
+ * connection's thread, which must not be blocked.
  */
 public final class ApiClient implements AutoCloseable {
 
@@ -44,12 +44,12 @@ public final class ApiClient implements AutoCloseable {
         this(ports, PATIENCE);
     }
 
-    /** @param patience how long an answer may take; then the call fails with DEADLINE_EXCEEDED */
+    /** @param patience the deadline for each call, after which it fails with DEADLINE_EXCEEDED */
     public ApiClient(Ports ports, Duration patience) {
         this(builder(ports).usePlaintext(), patience, null);
     }
 
-    /** Over TLS, as one certificate or none has it. The server's must be for {@code 127.0.0.1}. */
+    /** Connects over TLS. The server certificate must be valid for {@code 127.0.0.1}. */
     public ApiClient(Ports ports, Duration patience, SslContext tls) {
         this(builder(ports).sslContext(tls), patience, null);
     }
@@ -61,7 +61,7 @@ public final class ApiClient implements AutoCloseable {
         this.channel = connection;
     }
 
-    /** A client with a thread of its own. The others of this process share theirs, and wait for each other. */
+    /** Creates a client with its own event loop. Other clients share threads and can delay each other. */
     public static ApiClient apart(Ports ports, Duration patience) {
         EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         NettyChannelBuilder builder =
@@ -83,7 +83,7 @@ public final class ApiClient implements AutoCloseable {
         this.channel = ClientInterceptors.intercept(connection, MetadataUtils.newAttachHeadersInterceptor(metadata));
     }
 
-    /** The same client, on the same connection, with metadata on every call. */
+    /** Returns a client that shares this connection and adds metadata to every call. */
     public ApiClient with(Metadata metadata) {
         return new ApiClient(this, metadata);
     }
@@ -91,13 +91,13 @@ public final class ApiClient implements AutoCloseable {
     /**
      * Calls a unary method.
      *
-     * @throws io.grpc.StatusRuntimeException if the answer is an error
+     * @throws io.grpc.StatusRuntimeException if the call fails
      */
     public <R extends Message> R call(EtcdMethods method, Message request, Class<R> response) {
         return response.cast(ClientCalls.blockingUnaryCall(channel, descriptor(method), options(), request));
     }
 
-    /** Calls a unary method and does not wait. */
+    /** Calls a unary method asynchronously. */
     public CompletableFuture<Message> callAsync(EtcdMethods method, Message request) {
         CompletableFuture<Message> answer = new CompletableFuture<>();
         ClientCalls.asyncUnaryCall(channel.newCall(descriptor(method), options()), request, new StreamObserver<>() {
@@ -113,13 +113,13 @@ public final class ApiClient implements AutoCloseable {
 
             @Override
             public void onCompleted() {
-                // The answer came with onNext.
+                // onNext has already delivered the response.
             }
         });
         return answer;
     }
 
-    /** Calls a method that answers with a stream, and collects it. */
+    /** Calls a server-streaming method and collects the responses. */
     public <R extends Message> List<R> collect(EtcdMethods method, Message request, Class<R> response) {
         List<R> all = new ArrayList<>();
         ClientCalls.blockingServerStreamingCall(channel, descriptor(method), options(), request)
@@ -128,15 +128,15 @@ public final class ApiClient implements AutoCloseable {
     }
 
     /**
-     * Opens a stream in both directions whose answers are handed over as they come, however many there are.
+     * Opens a bidirectional stream that delivers responses as they arrive, without backpressure.
      *
-     * @return what takes the requests
+     * @return the observer to send requests to
      */
     public StreamObserver<Message> open(EtcdMethods method, StreamObserver<Message> answers) {
         return ClientCalls.asyncBidiStreamingCall(channel.newCall(descriptor(method), CallOptions.DEFAULT), answers);
     }
 
-    /** Opens a stream in both directions. */
+    /** Opens a bidirectional stream. */
     public ApiStream open(EtcdMethods method) {
         return new ApiStream(channel.newCall(descriptor(method), CallOptions.DEFAULT));
     }

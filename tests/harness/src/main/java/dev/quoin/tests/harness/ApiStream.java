@@ -10,9 +10,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A stream in both directions. Answers wait here until they are taken; a few at a time, the rest waits at the server.
- */
+/** A bidirectional stream. It buffers a few responses and applies backpressure to the server for the rest. */
 public final class ApiStream implements AutoCloseable {
 
     private static final int WINDOW = 16;
@@ -20,7 +18,7 @@ public final class ApiStream implements AutoCloseable {
 
     private final ClientCall<Message, Message> call;
 
-    /** Messages, then the status the stream ended with. Never more than asked for, and one status. */
+    /** Holds at most the requested number of messages, followed by the final status. */
     private final BlockingQueue<Object> arrived = new ArrayBlockingQueue<>(WINDOW + 1);
 
     ApiStream(ClientCall<Message, Message> call) {
@@ -34,16 +32,16 @@ public final class ApiStream implements AutoCloseable {
         call.sendMessage(request);
     }
 
-    /** Says that no request follows. */
+    /** Signals that no more requests will be sent. */
     public void halfClose() {
         call.halfClose();
     }
 
     /**
-     * The next answer.
+     * Waits for the next response.
      *
-     * @throws StatusRuntimeException if the stream has ended instead
-     * @throws AssertionError if nothing comes
+     * @throws StatusRuntimeException if the stream has ended
+     * @throws AssertionError on timeout
      */
     public <R extends Message> R next(Class<R> response) {
         Object next = take();
@@ -54,7 +52,7 @@ public final class ApiStream implements AutoCloseable {
         return response.cast(next);
     }
 
-    /** Waits for the end of the stream, which must be the next thing to come. */
+    /** Waits for the stream to end, and fails if a message arrives first. */
     public Status awaitEnd() {
         Object next = take();
         if (next instanceof Status status) {

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** A command that runs until it is told to end, such as a watch. */
+/** A command that runs until it is stopped, such as a watch. */
 public final class BackgroundCommand implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -21,22 +21,21 @@ public final class BackgroundCommand implements AutoCloseable {
         this.errors = new OutputLines("errors of " + name, process.getErrorStream());
     }
 
-    /** The process. */
     public long pid() {
         return process.pid();
     }
 
-    /** What it has printed. */
+    /** Returns the standard output. */
     public OutputLines output() {
         return output;
     }
 
-    /** What it has printed on standard error. */
+    /** Returns the standard error output. */
     public OutputLines errors() {
         return errors;
     }
 
-    /** Types a line. */
+    /** Writes a line to standard input. */
     public void type(String line) {
         try {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
@@ -46,9 +45,9 @@ public final class BackgroundCommand implements AutoCloseable {
         }
     }
 
-    /** Ends it with SIGTERM and answers with all that it printed. */
+    /** Stops the command with SIGTERM and returns its complete standard output. */
     public List<String> end() {
-        // Process.destroy would close the pipes as well, and lose what is in them.
+        // Process.destroy would also close the pipes and discard unread output.
         process.toHandle().destroy();
         return output.toEnd(PATIENCE);
     }

@@ -15,15 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A command line, to be run to its end or in the background. What the parent's environment says about servers is not
- * passed on.
- */
+/** A command to run in the foreground or background. It does not inherit etcd or Quoin environment variables. */
 public final class Command {
 
     /**
-     * Most nodes of a test live for seconds, in which Java's second compiler takes a sixth of their processor time and
-     * gives nothing back. {@code ./quoin test} empties the property, so long runs have nodes as operators do.
+     * Disables C2 by default. Most test members run for only seconds, in which C2 uses 1/6 of their CPU time for no
+     * gain. {@code ./quoin test} clears the property, so that long runs use production settings.
      */
     private static final String JAVA_OPTIONS = System.getProperty("quoin.tests.java", "-XX:TieredStopAtLevel=1");
 
@@ -34,15 +31,14 @@ public final class Command {
         this.words = List.copyOf(words);
     }
 
-    /** The same command with one more environment variable. */
+    /** Adds an environment variable. */
     public Command with(String variable, String value) {
         environment.put(variable, value);
         return this;
     }
 
     /**
-     * The same command as a user who may not read everything, unless this user is root and there is no way to be
-     * somebody else.
+     * Returns this command set up to run as a non-root user, or empty if the tests run as root and cannot switch users.
      */
     public Optional<Command> unprivileged() {
         if (!"root".equals(System.getProperty("user.name"))) {
@@ -66,11 +62,11 @@ public final class Command {
     }
 
     /**
-     * Runs the command to its end.
+     * Runs the command to completion.
      *
-     * @param input what it reads from its standard input
-     * @param patience how long it may take; then it is killed
-     * @throws AssertionError if it takes longer
+     * @param input the text for its standard input
+     * @param patience the timeout, after which the command is killed
+     * @throws AssertionError on timeout
      */
     public CommandResult run(String input, Duration patience) {
         Process process = start();
@@ -105,7 +101,7 @@ public final class Command {
         }
     }
 
-    /** Starts the command in the background, to be spoken to line by line. */
+    /** Starts the command in the background, with line-based input and output. */
     public BackgroundCommand background() {
         return new BackgroundCommand(toString(), start());
     }
@@ -114,12 +110,12 @@ public final class Command {
         return variable.startsWith("ETCD") || variable.startsWith("QUOIN") || variable.startsWith("JAVA_TOOL");
     }
 
-    /** A command that ends without reading its input is no error here: what it says about it is in its output. */
+    /** Writes to standard input, and tolerates a command that exits without reading it. */
     private static void write(Process process, String input) {
         try (OutputStream stdin = process.getOutputStream()) {
             stdin.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // The pipe broke: the command has gone, and its exit code tells why.
+            // Broken pipe: the command has exited, and its exit code shows why.
         }
     }
 

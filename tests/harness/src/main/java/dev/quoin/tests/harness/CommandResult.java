@@ -3,23 +3,23 @@ package dev.quoin.tests.harness;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a command did.
+ * The result of a finished command.
  *
- * @param exitCode its exit code; 128 and the signal's number if a signal ended it
- * @param output its standard output, as bytes, since some answers are binary
- * @param errors its standard error
+ * @param exitCode the exit code, or 128 plus the signal number if a signal ended the command
+ * @param output the standard output, as bytes because it can be binary
+ * @param errors the standard error output
  */
 public record CommandResult(int exitCode, byte[] output, String errors) {
 
-    /** The standard output as text. */
+    /** Returns the standard output as text. */
     public String text() {
         return new String(output, StandardCharsets.UTF_8);
     }
 
     /**
-     * The same result, if the command succeeded.
+     * Asserts that the command succeeded, and returns this result.
      *
-     * @throws AssertionError with what it printed, otherwise
+     * @throws AssertionError with the command's output, if it failed
      */
     public CommandResult expectSuccess() {
         if (exitCode != 0) {

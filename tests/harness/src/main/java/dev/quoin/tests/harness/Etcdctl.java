@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** etcd's own command line client, asking one node or several. */
+/** Runs etcd's command-line client against one or more members. */
 public final class Etcdctl {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -16,23 +16,23 @@ public final class Etcdctl {
         this(peer, ports.clientEndpoint());
     }
 
-    /** @param endpoints of several nodes, separated by commas */
+    /** @param endpoints comma-separated client endpoints */
     public Etcdctl(Peer peer, String endpoints) {
         this.peer = peer;
         this.endpoints = endpoints;
     }
 
-    /** Runs a command to its end. */
+    /** Runs a command to completion. */
     public CommandResult run(String... words) {
         return run(List.of(words), "");
     }
 
-    /** Runs a command that reads something from its standard input. */
+    /** Runs a command with the given standard input. */
     public CommandResult run(List<String> words, String input) {
         return command(words).run(input, PATIENCE);
     }
 
-    /** Starts a command that goes on until it is ended. */
+    /** Starts a command that runs until it is stopped. */
     public BackgroundCommand background(List<String> words) {
         return command(words).background();
     }

@@ -16,19 +16,19 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** How a test speaks TLS: with one certificate or none. */
+/** TLS helpers for tests, with an optional certificate. */
 public final class Handshake {
     private static final int PATIENCE_MILLIS = 30_000;
 
-    /** What a client of HTTP/2 says first. */
+    /** The HTTP/2 client connection preface. */
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
     private Handshake() {}
 
     /**
-     * For a client of gRPC.
+     * Creates a TLS context for a gRPC client.
      *
-     * @param shown null for no certificate
+     * @param shown the client certificate, or null for none
      */
     public static SslContext grpc(IssuedCertificate shown, Authority... trusted) {
         X509Certificate[] authorities = new X509Certificate[trusted.length];
@@ -47,8 +47,10 @@ public final class Handshake {
     }
 
     /**
-     * Connects to a port on the loopback, and tells whether the other side goes on after the handshake: with TLS 1.3 it
-     * judges after ours is over. The other side's first bytes, which members send unasked, tell that it does.
+     * Returns true if the server on a loopback port accepts the certificate.
+     *
+     * <p>With TLS 1.3, the server validates the certificate after the client's handshake has completed. This method
+     * therefore waits for the first bytes from the server, which a member sends unprompted.
      */
     static boolean isAccepted(int port, IssuedCertificate shown, Authority trusted) {
         try (SSLSocket socket =
@@ -63,9 +65,9 @@ public final class Handshake {
     }
 
     /**
-     * For a client of Java's own.
+     * Creates a JDK TLS context.
      *
-     * @param shown null for no certificate
+     * @param shown the certificate to present, or null for none
      */
     public static SSLContext context(IssuedCertificate shown, Authority trusted) {
         try {

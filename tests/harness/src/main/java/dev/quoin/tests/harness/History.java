@@ -15,43 +15,43 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the clients of a node know: which puts they sent, and which of them were acknowledged at which revision. */
+/** Records which puts were sent and at which revisions they were acknowledged, and verifies a member against them. */
 public class History {
 
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
-    /** The last revision that is none of its business. */
+    /** The last revision before this history starts. */
     private final long before;
 
-    /** Value of every put that was ever sent, with its key. Values never repeat. */
+    /** Maps the value of every sent put to its key. Values are unique. */
     private final Map<ByteString, ByteString> sent = new HashMap<>();
 
-    /** Value of every acknowledged put, by the revision it was acknowledged with. */
+    /** Maps revisions to the values of acknowledged puts. */
     private final TreeMap<Long, ByteString> acknowledged = new TreeMap<>();
 
-    /** Value at every revision, as the node told it after the last restart. */
+    /** Maps revisions to the values that the member reported after its last restart. */
     private final TreeMap<Long, ByteString> told = new TreeMap<>();
 
-    /** Of a store from its beginning. */
+    /** Creates a history for an empty store. */
     public History() {
         this(1);
     }
 
     /**
-     * Of what comes after a revision.
+     * Creates a history for a store that already has data.
      *
-     * @param before up to which others have put what they liked
+     * @param before the last revision to ignore
      */
     public History(long before) {
         this.before = before;
     }
 
-    /** A put is about to be sent. */
+    /** Records a put. Call this before sending it. */
     public synchronized void sent(ByteString key, ByteString value) {
         assertThat(sent.put(value, key)).as("a value of its own for every put").isNull();
     }
 
-    /** Two puts that are told the same revision are found out here. */
+    /** Records an acknowledgment, and fails if another put was acknowledged with the same revision. */
     public synchronized void acknowledged(long revision, ByteString value) {
         ByteString before = acknowledged.put(revision, value);
         if (before != null) {
@@ -60,7 +60,7 @@ public class History {
         }
     }
 
-    /** What is known at this moment, to be compared with another node that has stopped here. */
+    /** Returns a snapshot of this history, for verifying a copy of the member taken at this point. */
     synchronized History soFar() {
         History copy = new History(before);
         copy.sent.putAll(sent);
@@ -68,7 +68,7 @@ public class History {
         return copy;
     }
 
-    /** The same history, for a client that does not hear its answers. */
+    /** Returns a view that records sent puts but ignores their acknowledgments. */
     History deaf() {
         History whole = this;
         return new History() {
@@ -79,7 +79,7 @@ public class History {
 
             @Override
             public synchronized void acknowledged(long revision, ByteString value) {
-                // It was not told.
+                // Simulates a lost response.
             }
         };
     }
@@ -89,17 +89,16 @@ public class History {
     }
 
     /**
-     * Reads what the node has, from the first revision that is not yet verified, and compares it with what was sent and
-     * acknowledged.
+     * Reads the member's events from the first unverified revision, and compares them with the recorded puts.
      *
-     * @return how many puts it has that were never acknowledged, since the last time
+     * @return the number of newly verified puts that were stored but never acknowledged
      */
     public synchronized int verify(ApiClient client) {
         long from = told.isEmpty() ? before + 1 : told.lastKey() + 1;
         return verifyFrom(client, from);
     }
 
-    /** Reads and compares everything, once more. */
+    /** Verifies the whole history again, and then the current state. */
     public synchronized void verifyAll(ApiClient client) {
         verify(client);
         Map<Long, ByteString> first = new TreeMap<>(told);
@@ -154,7 +153,7 @@ public class History {
                 .isNull();
     }
 
-    /** The newest state is what the history adds up to. */
+    /** Verifies that the current keys and values match the history. */
     private void verifyHead(ApiClient client) {
         Map<ByteString, ByteString> expected = new HashMap<>();
         told.values().forEach(value -> expected.put(sent.get(value), value));

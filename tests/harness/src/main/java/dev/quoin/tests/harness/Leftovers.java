@@ -3,7 +3,7 @@ package dev.quoin.tests.harness;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The processes that this JVM has started and that still run: they end with it, however it ends. */
+/** Kills the remaining child processes when this JVM shuts down. */
 final class Leftovers {
 
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();

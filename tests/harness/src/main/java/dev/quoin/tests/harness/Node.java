@@ -4,10 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A running server. It is ready when its log says so; it ends by a signal, and nothing of it is left when this is
- * closed.
- */
+/** A running server process. Its log shows when it is ready. Closing this object kills the process. */
 public final class Node implements AutoCloseable {
 
     private static final Duration START = Duration.ofSeconds(60);
@@ -28,13 +25,13 @@ public final class Node implements AutoCloseable {
     /**
      * Waits until the node serves clients.
      *
-     * @throws AssertionError with the log, if it ends before or takes longer than a minute
+     * @throws AssertionError with the log, if the node exits first or is not ready within 1 minute
      */
     public void awaitReady() {
         awaitReady(START);
     }
 
-    /** Waits until the node serves clients, at most so long. */
+    /** Waits up to the timeout until the node serves clients. */
     public void awaitReady(Duration patience) {
         log.awaitLine(
                 line -> line.contains("ready to serve client requests"), patience, "the line that says it serves");
@@ -48,12 +45,12 @@ public final class Node implements AutoCloseable {
         return spec.ports();
     }
 
-    /** What the node logs, line by line. */
+    /** Returns the node's log. */
     public OutputLines log() {
         return log;
     }
 
-    /** The end of the log, for messages of tests that fail. */
+    /** Returns the last 20 log lines, for failure messages. */
     public String lastWords() {
         List<String> lines = log.soFar();
         return "  " + String.join("\n  ", lines.subList(Math.max(0, lines.size() - 20), lines.size()));
@@ -63,13 +60,13 @@ public final class Node implements AutoCloseable {
         return process.pid();
     }
 
-    /** A client of this node. */
+    /** Creates a client for this node. */
     public ApiClient client() {
         return new ApiClient(ports());
     }
 
-    // Process.destroy would close the pipes as well, and lose the last lines of the log: hence the handle, here and
-    // below.
+    // The methods below use the process handle, because Process.destroy also closes the pipes and loses the last log
+    // lines.
 
     /** Kills the node with SIGKILL and waits until it is gone. */
     public void kill() {
@@ -83,9 +80,9 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Asks the node to end with SIGTERM and waits until it is gone.
+     * Sends SIGTERM and waits for the node to exit.
      *
-     * @return its exit code; 143 if it died of the signal
+     * @return the exit code, which is 143 if the signal ended the process
      */
     public int terminate() {
         process.toHandle().destroy();
@@ -93,7 +90,7 @@ public final class Node implements AutoCloseable {
         return process.exitValue();
     }
 
-    /** Waits until the node has ended by itself or by a signal sent before. */
+    /** Waits for the node to exit. */
     public void awaitEnd() {
         try {
             if (!process.waitFor(STOP.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -107,12 +104,11 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /** Whether the process is still there. */
     public boolean isAlive() {
         return process.isAlive();
     }
 
-    /** What a process that has ended by itself ended with. */
+    /** Returns the exit code. The process must have exited. */
     public int exitCode() {
         return process.exitValue();
     }

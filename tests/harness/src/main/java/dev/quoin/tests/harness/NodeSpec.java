@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How to start a node: a cluster of one on the loopback, in etcd's flags, which both servers take. Started again with
- * the same data directory it goes on where it was.
+ * The configuration of a node, in etcd's flags, which both servers accept. The default is a single-member cluster on
+ * the loopback interface. Restarts reuse the data directory.
  */
 public final class NodeSpec {
 
@@ -39,20 +39,18 @@ public final class NodeSpec {
         return on(Ports.free(), program, dataDir);
     }
 
-    /**
-     * A node on given ports. Ids are derived from peer URLs, so that two servers on the same ports have the same ids.
-     */
+    /** Configures a node on the given ports. Member IDs derive from peer URLs, so equal ports give equal IDs. */
     public static NodeSpec on(Ports ports, ServerProgram program, Path dataDir) {
         return new NodeSpec(program, dataDir, ports);
     }
 
-    /** Sets a flag, in place of what it was set to. */
+    /** Sets a flag, replacing any previous value. */
     public NodeSpec flag(String name, String value) {
         flags.put(name, value);
         return this;
     }
 
-    /** Takes a flag back, for a node that gets the setting in another way. */
+    /** Removes a flag, for a node that gets the setting from another source. */
     public NodeSpec without(String name) {
         flags.remove(name);
         return this;
@@ -64,7 +62,7 @@ public final class NodeSpec {
         return this;
     }
 
-    /** Leaves Java's options to the launcher in short runs too, for tests of load and of memory. */
+    /** Uses the launcher's default JVM options, including C2, for load and memory tests. */
     public NodeSpec withBothCompilers() {
         return environment("QUOIN_JAVA_OPTS", "");
     }
@@ -73,7 +71,7 @@ public final class NodeSpec {
         return program;
     }
 
-    /** Starts another program from now on, with the same flags and data. */
+    /** Switches the program for later starts, keeping the flags and data. */
     public NodeSpec program(ServerProgram other) {
         program = other;
         return this;
@@ -87,7 +85,7 @@ public final class NodeSpec {
         return Path.of(flags.getOrDefault("--data-dir", ""));
     }
 
-    /** The command, not started, for tests in which it must fail. */
+    /** Returns the command without starting it, for tests that expect startup to fail. */
     public Command command(String... moreWords) {
         List<String> words = new ArrayList<>();
         words.add(program.executable().toString());
@@ -105,7 +103,7 @@ public final class NodeSpec {
         return node;
     }
 
-    /** Starts the node and does not wait. */
+    /** Starts the node without waiting for it to be ready. */
     public Node launch() {
         return new Node(this, command().start());
     }

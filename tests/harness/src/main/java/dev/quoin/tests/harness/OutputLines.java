@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The lines a process has printed so far on one of its streams, for whoever waits for one of them. A thread of its own
- * reads the stream to its end, so that the process never blocks on a full pipe.
+ * Collects the lines of a process's output stream and lets tests wait for them. A dedicated thread drains the stream,
+ * so that the process never blocks on a full pipe.
  */
 public final class OutputLines {
 
@@ -27,31 +27,31 @@ public final class OutputLines {
         Thread.ofPlatform().daemon().name("read " + name).start(() -> read(stream));
     }
 
-    /** All lines so far. */
+    /** Returns the lines received so far. */
     public synchronized List<String> soFar() {
         return List.copyOf(lines);
     }
 
-    /** All lines of a process that has ended. */
+    /** Waits for the stream to end and returns all lines. */
     public List<String> toEnd(Duration patience) {
         await(patience, "its end", all -> Optional.ofNullable(ended ? all : null));
         return soFar();
     }
 
-    /** Waits until there are so many lines. */
+    /** Waits until at least {@code count} lines have arrived. */
     public void awaitCount(int count, Duration patience) {
         await(patience, count + " lines", all -> Optional.ofNullable(all.size() >= count ? all : null));
     }
 
-    /** Waits for the first line of a kind, which may have come already. */
+    /** Returns the first matching line, waiting for it if necessary. */
     public String awaitLine(Predicate<String> wanted, Duration patience, String what) {
         return await(patience, what, all -> all.stream().filter(wanted).findFirst());
     }
 
     /**
-     * Waits for something in the lines. The question is asked again only when there is something new.
+     * Waits until the function returns a result for the lines, calling it again when new lines arrive.
      *
-     * @throws AssertionError with all the lines, if it does not come in time or the stream ends without it
+     * @throws AssertionError with all lines, on timeout or if the stream ends first
      */
     private synchronized <T> T await(Duration patience, String what, Function<List<String>, Optional<T>> question) {
         long deadline = System.nanoTime() + patience.toNanos();

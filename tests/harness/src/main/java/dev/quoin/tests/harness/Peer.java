@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * An etcd to compare with: the folder of its {@code etcd} and {@code etcdctl}.
+ * An etcd installation to compare with.
  *
- * <p>It is looked for in {@code QUOIN_PEER_BIN}, then on {@code PATH}. {@code QUOIN_PEER_NEWEST_BIN} may name a second,
- * newer one, for what only newer etcds answer.
+ * <p>It is taken from {@code QUOIN_PEER_BIN} if set, and otherwise from {@code PATH}. {@code QUOIN_PEER_NEWEST_BIN} can
+ * name a second, newer installation for features that older versions lack.
  *
- * @param bin the folder
+ * @param bin the directory that contains {@code etcd} and {@code etcdctl}
  */
 public record Peer(Path bin) {
 
@@ -27,7 +27,7 @@ public record Peer(Path bin) {
     private static final String NONE =
             "no etcd and etcdctl to compare with: point QUOIN_PEER_BIN at the folder that holds both";
 
-    /** The peer, if this machine has one. */
+    /** Returns the etcd installation, if this machine has one. */
     public static Optional<Peer> find() {
         String named = System.getenv("QUOIN_PEER_BIN");
         if (named != null && !named.isEmpty()) {
@@ -41,34 +41,34 @@ public record Peer(Path bin) {
                 .findFirst();
     }
 
-    /** The newest etcd there is: that of {@code QUOIN_PEER_NEWEST_BIN}, otherwise the usual one. */
+    /** Returns the installation in {@code QUOIN_PEER_NEWEST_BIN} if that is set, and otherwise the default one. */
     public static Optional<Peer> findNewest() {
         String named = System.getenv("QUOIN_PEER_NEWEST_BIN");
         return named == null || named.isEmpty() ? find() : complete(Path.of(named));
     }
 
-    /** The newest etcd there is, if it is of version 3.7 or later, whose answers Quoin gives. */
+    /** Returns the newest installation if it is at least 3.7, the version whose responses Quoin matches. */
     public static Optional<Peer> findOfServedVersion() {
         return findNewest().filter(Peer::isOfServedVersion);
     }
 
-    /** Whether it is of version 3.7 or later. */
+    /** Returns true for version 3.7 or later. */
     public boolean isOfServedVersion() {
         return minor() >= SERVED_MINOR;
     }
 
-    /** What to say where a test is skipped because the newest peer is too old. */
+    /** Returns the reason to give when a test is skipped because etcd is too old. */
     public static String tooOld() {
         return "no etcd 3." + SERVED_MINOR
                 + " or later to compare with: point QUOIN_PEER_NEWEST_BIN at the folder of one";
     }
 
-    /** A flag by the name that this version has for it: up to 3.5 it was an experiment. */
+    /** Returns a flag's name in this version. Up to 3.5, it has the {@code --experimental-} prefix. */
     public String flag(String name) {
         return minor() < FIRST_WITHOUT_EXPERIMENTS ? name.replaceFirst("--", "--experimental-") : name;
     }
 
-    /** Its version without the last number, such as 3.6. */
+    /** Returns the major and minor version, such as 3.6. */
     public String version() {
         return "3." + minor();
     }
@@ -86,15 +86,15 @@ public record Peer(Path bin) {
     }
 
     /**
-     * The peer.
+     * Returns the etcd installation.
      *
-     * @throws IllegalStateException that says how to name one, if there is none
+     * @throws IllegalStateException with setup instructions, if there is none
      */
     public static Peer require() {
         return find().orElseThrow(() -> new IllegalStateException(NONE));
     }
 
-    /** What to say where a test is skipped because there is no peer. */
+    /** Returns the reason to give when a test is skipped because etcd is missing. */
     public static String missing() {
         return NONE;
     }
@@ -107,7 +107,7 @@ public record Peer(Path bin) {
         return bin.resolve("etcdctl");
     }
 
-    /** The peer as a server to start. */
+    /** Returns this etcd as a server program. */
     public ServerProgram server() {
         return new ServerProgram(ServerProgram.Kind.ETCD, etcd());
     }

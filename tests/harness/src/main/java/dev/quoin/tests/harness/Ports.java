@@ -10,20 +10,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The two ports of a node on the loopback.
+ * A node's two loopback ports.
  *
- * @param client where clients are served
- * @param peer where members talk to each other
+ * @param client the client port
+ * @param peer the peer port
  */
 public record Ports(int client, int peer) {
     private static final int FIRST_PORT = 10_000;
-    /** From here on Linux chooses ports for outgoing connections. */
+    /** The start of Linux's ephemeral port range. */
     private static final int EPHEMERAL_PORTS = 32_768;
 
     /** A port stays unbound until its server starts, so a successful bind does not prove that it is unassigned. */
     private static final Set<Integer> ASSIGNED = ConcurrentHashMap.newKeySet();
 
-    /** Two ports that nobody listens on at this moment. Both are held until both are known, so that they differ. */
+    /** Returns two distinct ports that are currently free. */
     public static Ports free() {
         try (ServerSocket first = bind();
                 ServerSocket second = bind()) {
@@ -45,7 +45,7 @@ public record Ports(int client, int peer) {
         return "http://127.0.0.1:" + peer;
     }
 
-    /** Takes a port that the system gives to no outgoing connection, so that it is still free when a node wants it. */
+    /** Binds a port below the ephemeral range, so that no outgoing connection takes it before the node starts. */
     private static ServerSocket bind() throws IOException {
         while (true) {
             int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, EPHEMERAL_PORTS);
@@ -58,7 +58,7 @@ public record Ports(int client, int peer) {
             try {
                 return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
             } catch (BindException taken) {
-                // Another one will do.
+                // Try another port.
             }
         }
     }

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What a node's process has in memory, by the kernel's account. */
+/** Reads the memory use of a node's process from {@code /proc}. */
 public final class ProcessMemory {
     private final Path process;
 
@@ -13,12 +13,12 @@ public final class ProcessMemory {
         this.process = Path.of("/proc/" + node.pid());
     }
 
-    /** In memory now. */
+    /** Returns the current resident memory. */
     public long residentMib() {
         return mib("VmRSS:");
     }
 
-    /** The most there was at a time, since the start or the last {@link #forgetPeak}. */
+    /** Returns the peak resident memory since the process started or {@link #forgetPeak} was last called. */
     public long peakMib() {
         return mib("VmHWM:");
     }

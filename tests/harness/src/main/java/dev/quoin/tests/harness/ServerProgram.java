@@ -7,15 +7,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A server that can be started: Quoin's launcher or an etcd.
+ * A server executable: Quoin's launcher or etcd.
  *
- * @param kind which of the two, for tests of what only one of them promises
- * @param executable what to run
- * @param sharedLog whether it keeps its log as {@code --consensus=shared-log} does; Raft's otherwise
+ * @param kind the implementation, for tests that apply to only one
+ * @param executable the file to run
+ * @param sharedLog true to use {@code --consensus=shared-log} instead of Raft
  */
 public record ServerProgram(Kind kind, Path executable, boolean sharedLog) {
 
-    /** Which server a program is. */
+    /** The server implementation. */
     public enum Kind {
         QUOIN,
         ETCD
@@ -23,16 +23,16 @@ public record ServerProgram(Kind kind, Path executable, boolean sharedLog) {
 
     private static final String SELECTION = "quoin.tests.server";
 
-    /** A server with the consensus that {@code -Dquoin.tests.consensus} names. */
+    /** Uses the consensus selected by {@code -Dquoin.tests.consensus}. */
     public ServerProgram(Kind kind, Path executable) {
         this(kind, executable, kind == Kind.QUOIN && "shared-log".equals(System.getProperty("quoin.tests.consensus")));
     }
 
     /**
-     * The server to test: the built distribution, or what {@code -Dquoin.tests.server} says: {@code etcd} for the peer,
-     * or the path of an etcd.
+     * Returns the server under test, by default the built distribution. Set {@code -Dquoin.tests.server} to
+     * {@code etcd} or to the path of an etcd executable to test etcd instead.
      *
-     * @throws IllegalStateException if it is not there
+     * @throws IllegalStateException if the server is not found
      */
     public static ServerProgram underTest() {
         String selection = System.getProperty(SELECTION, "quoin");
@@ -43,7 +43,7 @@ public record ServerProgram(Kind kind, Path executable, boolean sharedLog) {
         };
     }
 
-    /** A distribution of Quoin somewhere else, of another version for example. */
+    /** Returns the launcher of another Quoin distribution, such as an older version. */
     public static ServerProgram quoin(Path distribution) {
         Path launcher = distribution.resolve("bin/quoin").toAbsolutePath();
         if (!Files.isExecutable(launcher)) {
@@ -52,7 +52,7 @@ public record ServerProgram(Kind kind, Path executable, boolean sharedLog) {
         return new ServerProgram(Kind.QUOIN, launcher);
     }
 
-    /** The same server with its log in a folder beside its data. An etcd stays as it is. */
+    /** Returns this server configured with a shared log next to its data directory. Has no effect on etcd. */
     public ServerProgram onSharedLog() {
         return new ServerProgram(kind, executable, isQuoin());
     }
@@ -87,7 +87,7 @@ public record ServerProgram(Kind kind, Path executable, boolean sharedLog) {
         }
     }
 
-    /** The folder that holds the whole checkout: the nearest one above that has the build. */
+    /** Returns the repository root, which is the nearest enclosing directory that contains {@code mvnw}. */
     private static Path checkout() {
         Path folder = Path.of("").toAbsolutePath();
         while (!Files.isRegularFile(folder.resolve("mvnw"))) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** A node that SIGSTOP holds, in the middle of whatever it was doing, until this is closed. */
+/** Keeps a node suspended with SIGSTOP until this object is closed. */
 public final class StoppedProcess implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -21,7 +21,7 @@ public final class StoppedProcess implements AutoCloseable {
         this.node = node;
     }
 
-    /** Stops a node, and waits until each of its threads stands still. */
+    /** Suspends a node and waits until all its threads have stopped. */
     public static StoppedProcess of(Node node) {
         signal("-STOP", node);
         StoppedProcess stopped = new StoppedProcess(node);
@@ -43,7 +43,7 @@ public final class StoppedProcess implements AutoCloseable {
         }
     }
 
-    /** The state stands behind the name, which is in parentheses. */
+    /** Reads the state field in {@code stat}, which follows the parenthesized thread name. */
     private static boolean isStopped(Path thread) {
         try {
             String stat = Files.readString(thread.resolve("stat"));

@@ -3,7 +3,7 @@ package dev.quoin.tests.harness;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A table for the output of a test, in Markdown. */
+/** A Markdown table for test output. */
 public final class Table {
 
     private final List<List<String>> rows = new ArrayList<>();

@@ -1,9 +1,9 @@
 /**
- * Servers and commands as processes: started, waited for by what they print, asked over the wire, ended by signals.
+ * Runs servers and commands as processes: starts them, waits for their output, calls their APIs and signals them.
  *
- * <p>Nothing here knows the inside of a server, so that every test can be run against Quoin and against etcd:
- * {@code -Dquoin.tests.server=etcd} puts etcd in Quoin's place, which shows whether the test itself is right.
- * {@code -Dquoin.tests.consensus=shared-log} gives each Quoin a shared log in a folder of its own.
+ * <p>The harness does not depend on server internals, so every test can run against Quoin or etcd.
+ * {@code -Dquoin.tests.server=etcd} substitutes etcd, which validates the test itself.
+ * {@code -Dquoin.tests.consensus=shared-log} gives each Quoin node a shared log in its own directory.
  */
 @NullMarked
 package dev.quoin.tests.harness;

@@ -20,7 +20,7 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Many keys, each with a value of a size that can be chosen. */
+/** Writes and verifies a large number of keys with a configurable value size. */
 public final class BigStore {
 
     public static final int VALUE_BYTES = Integer.getInteger("quoin.bigstore.value", 512);
@@ -32,7 +32,7 @@ public final class BigStore {
 
     private BigStore() {}
 
-    /** Puts the keys, a hundred to a transaction, the values of a fixed seed. */
+    /** Puts the keys, 100 per transaction, with random values from a fixed seed. */
     public static void fill(ApiClient client, int keys) throws InterruptedException {
         Random random = new Random(512);
         Semaphore free = new Semaphore(IN_FLIGHT);
@@ -53,12 +53,12 @@ public final class BigStore {
         }
     }
 
-    /** One key, linearizably; answers with how many there are of it. */
+    /** Reads the first key linearizably, and returns 1 if it exists or 0 otherwise. */
     static long read(ApiClient client) {
         return range(client, RangeRequest.newBuilder().setKey(key(0))).getCount();
     }
 
-    /** All keys are there: counted, listed page by page in their order, and some of them got one by one. */
+    /** Verifies the keys with a count, a paginated list and a sample of single gets. */
     static void verify(ApiClient client, int keys) {
         RangeRequest.Builder all = RangeRequest.newBuilder().setRangeEnd(ByteString.copyFromUtf8("big0"));
         assertThat(range(client, all.clone().setKey(key(0)).setCountOnly(true)).getCount())
@@ -85,12 +85,12 @@ public final class BigStore {
         }
     }
 
-    /** What the node's process has in memory, by the kernel's account. */
+    /** Returns the resident memory of the node's process. */
     static long residentMib(Node node) {
         return status(node, "VmRSS:");
     }
 
-    /** The most that it has ever had. */
+    /** Returns the peak resident memory of the node's process. */
     static long peakMib(Node node) {
         return status(node, "VmHWM:");
     }

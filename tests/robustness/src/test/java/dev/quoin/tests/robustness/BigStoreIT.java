@@ -15,21 +15,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A small heap holds a store of any size, and a restart of it reads no data. The time from exec to the first
- * linearizable read is printed for an empty store and a full one in turn, after SIGTERM and after SIGKILL.
+ * Tests that a small heap suffices for a large store, and that a restart does not scan the data. Prints the time from
+ * exec to the first linearizable read for an empty store, and for a full store after SIGTERM and after SIGKILL.
  *
- * <p>{@code -Dquoin.bigstore.keys=1000000 -Dquoin.bigstore.runs=5 -Dquoin.bigstore.bar=2} takes a million keys. Ten
- * million of 256 bytes fit a heap of 512m and 1430 MiB resident.
+ * <p>{@code -Dquoin.bigstore.keys=1000000 -Dquoin.bigstore.runs=5 -Dquoin.bigstore.bar=2} uses 1 million keys. 10
+ * million keys with 256-byte values fit in a 512m heap and 1430 MiB of resident memory.
  *
  * <ul>
- *   <li>{@code -Dquoin.bigstore.keys} keys of {@code -Dquoin.bigstore.value} bytes, {@code -Dquoin.bigstore.runs}
- *       restarts of each kind, with a heap of {@code -Dquoin.bigstore.heap}
- *   <li>{@code -Dquoin.bigstore.resident} makes it fail where the process has ever had more MiB in memory, while it was
- *       filled, listed and read
- *   <li>{@code -Dquoin.bigstore.bar=2} makes it fail where the median restart after SIGTERM takes more than twice the
- *       empty one. Without it nothing depends on the speed of the machine. After SIGKILL a node has to carry out again
- *       what its backend had not synced, which depends on the last seconds before and not on the number of keys: that
- *       is shown, and has no bar.
+ *   <li>{@code -Dquoin.bigstore.keys}, {@code -Dquoin.bigstore.value}, {@code -Dquoin.bigstore.runs} and
+ *       {@code -Dquoin.bigstore.heap} set the key count, value size, number of restarts and heap size.
+ *   <li>{@code -Dquoin.bigstore.resident} fails the test if peak resident memory exceeds this many MiB.
+ *   <li>{@code -Dquoin.bigstore.bar=2} fails the test if the median restart after SIGTERM takes more than twice as long
+ *       as with an empty store. Without it, the test does not depend on machine speed. The restart after SIGKILL has no
+ *       limit, because it replays unsynced entries and so depends on recent writes, not on store size.
  * </ul>
  */
 class BigStoreIT {
@@ -50,7 +48,7 @@ class BigStoreIT {
     private final List<Double> afterKill = new ArrayList<>();
 
     @Test
-    void restartsLikeAnEmptyOne() throws InterruptedException {
+    void largeStoreRestartsAsFastAsEmptyStore() throws InterruptedException {
         NodeSpec empty = spec("empty");
         NodeSpec full = spec("full");
         fill(full);
@@ -103,7 +101,8 @@ class BigStoreIT {
     private record Restart(double seconds, long peakMib) {}
 
     /**
-     * Starts, reads a key, and ends: in order, or killed right after puts, which the next start finds in the log only.
+     * Starts a node and times its first read. Then stops it cleanly, or kills it right after puts that the next start
+     * must replay from the log.
      */
     private static Restart start(NodeSpec spec, boolean kill) throws InterruptedException {
         long began = System.nanoTime();

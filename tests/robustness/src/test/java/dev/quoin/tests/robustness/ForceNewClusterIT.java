@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two of three machines are gone for good: the third goes on alone with all its data. */
+/** Tests that the last member continues alone with all its data after two of three members are permanently lost. */
 class ForceNewClusterIT {
     private static final int MEMBERS = 3;
     private static final int PUTS = 100;
@@ -33,7 +33,7 @@ class ForceNewClusterIT {
     private Path folder;
 
     @Test
-    void theLastMemberGoesOnAlone() {
+    void lastMemberFormsNewClusterWithAllData() {
         List<NodeSpec> specs = specs();
         long clusterId = fill(specs);
         NodeSpec survivor = specs.getFirst();
@@ -42,7 +42,7 @@ class ForceNewClusterIT {
             assertGoesOn(client, clusterId, PUTS);
             alone.kill();
         }
-        // Without the flag it stays what it has become.
+        // The member remains a single-member cluster after a restart without the flag.
         try (Node again = survivor.flag("--force-new-cluster", "false").start();
                 ApiClient client = again.client()) {
             assertGoesOn(client, clusterId, PUTS + 1);
@@ -61,7 +61,7 @@ class ForceNewClusterIT {
                 .toList();
     }
 
-    /** Puts something, kills all, and returns the cluster's id. */
+    /** Writes keys, kills all members and returns the cluster ID. */
     private static long fill(List<NodeSpec> specs) {
         List<Node> nodes = specs.stream().map(NodeSpec::launch).toList();
         try {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Started on the other's directory by mistake, neither etcd nor Quoin serves, nor touches anything in it. */
+/** Tests that etcd and Quoin each refuse the other's data directory and leave its files unchanged. */
 class ForeignDirectoryIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -43,18 +43,18 @@ class ForeignDirectoryIT {
     Path folder;
 
     @BeforeEach
-    void needsBoth() {
+    void requireQuoinAndEtcd() {
         assumeTrue(quoin.isQuoin(), "needs a Quoin under test");
         assumeTrue(Peer.find().isPresent(), Peer.missing());
     }
 
     @Test
-    void etcdOnOurDirectoryEndsAndWeGoOn() {
+    void etcdRejectsQuoinDataDirectory() {
         etcdEndsOn(folder.resolve("data"), folder.resolve("data/member/wal"), Set.of());
     }
 
     @Test
-    void etcdOnOurDirectoriesEndsAndWeGoOn() {
+    void etcdRejectsQuoinWalDirectory() {
         etcdEndsOn(folder.resolve("data"), folder.resolve("log"), Set.of("--wal-dir"));
     }
 
@@ -73,8 +73,7 @@ class ForeignDirectoryIT {
             Map<Path, Long> after = files(folder);
             Path database = data.resolve("member/snap");
             if (Peer.findOfServedVersion().filter(peer::equals).isEmpty() || before.containsKey(database)) {
-                // An etcd before 3.7 leaves an empty database in a folder of its own, and nothing else. A newer one
-                // opens it.
+                // Before 3.7, etcd leaves an empty database in a new subdirectory. Newer versions then open it.
                 after.keySet().removeIf(path -> path.startsWith(database));
                 before.keySet().removeIf(path -> path.startsWith(database));
             }
@@ -89,7 +88,7 @@ class ForeignDirectoryIT {
     }
 
     @Test
-    void weRefuseTheDirectoriesOfEtcd() {
+    void quoinRejectsEtcdDirectories() {
         Path data = folder.resolve("etcd");
         Path log = folder.resolve("log");
         putAndStop(NodeSpec.of(Peer.require().server(), data).flag("--wal-dir", log.toString()));
@@ -121,7 +120,7 @@ class ForeignDirectoryIT {
         }
     }
 
-    /** Every file with a number for its content, and every folder. */
+    /** Maps each path under a directory to a checksum of its content, or to 0 for directories. */
     private static Map<Path, Long> files(Path folder) {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.collect(Collectors.toMap(path -> path, ForeignDirectoryIT::content, (a, b) -> a, TreeMap::new));

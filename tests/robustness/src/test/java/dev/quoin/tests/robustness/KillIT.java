@@ -14,9 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node is killed at a random moment under a thousand puts, started again, and must have every put that it
- * acknowledged, each at its revision, and no revision twice. {@code -Dquoin.kill.rounds=50} makes it 50 times,
- * {@code -Dquoin.kill.seed=…} repeats a run's choices.
+ * Kills a node at a random point during 1,000 puts. After a restart, every acknowledged put must exist at its revision,
+ * and no revision may be assigned twice.
+ *
+ * <p>{@code -Dquoin.kill.rounds=50} sets the number of rounds. {@code -Dquoin.kill.seed=…} repeats a run's random
+ * choices.
  */
 class KillIT {
 
@@ -31,7 +33,7 @@ class KillIT {
     private final History history = new History();
 
     @Test
-    void keepsWhatItAcknowledged() throws InterruptedException {
+    void acknowledgedPutsSurviveKill() throws InterruptedException {
         System.out.println("rounds of kill -9: " + ROUNDS + ", -Dquoin.kill.seed=" + SEED);
         Random random = new Random(SEED);
         NodeSpec spec =
@@ -71,7 +73,7 @@ class KillIT {
                 round, unacknowledged, torn ? " and a torn tail" : "", killAt, PUTS, acknowledged);
     }
 
-    /** A random moment after an answer: otherwise every kill would come when the log has just been synced. */
+    /** Kills the node after a delay. Without the delay, every kill would come right after a log sync. */
     private static void killLater(Node node, long nanos) {
         Thread.ofPlatform().daemon().name("kill").start(() -> {
             LockSupport.parkNanos(nanos);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * An operator's first mistakes: each is answered by one line that names what was wrong, and never by an exit code of 0.
+ * Tests that each common operator mistake produces a one-line error that names the problem, and a nonzero exit code.
  */
 class MistakesIT {
 
@@ -38,7 +38,7 @@ class MistakesIT {
     Path folder;
 
     @Test
-    void starting() throws IOException {
+    void reportsStartupMistakes() throws IOException {
         tryStart("unknown flag", spec("a").flag("--nosuch-flag", "1"), "nosuch-flag");
         tryStart(
                 "value that is no number",
@@ -66,7 +66,7 @@ class MistakesIT {
     }
 
     @Test
-    void asking() {
+    void rejectsInvalidRequests() {
         try (Node node = spec("data").start();
                 ApiClient client = node.client()) {
             WrongRequest.all(program.isQuoin()).forEach(request -> tryAsk(client, request));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Data directories that earlier commits wrote open with everything that was in them. */
+/** Tests that data directories written by earlier commits open with all their data. */
 class OldDataIT {
     private static final int KEYS = 21;
     private static final long REVISION = 44;

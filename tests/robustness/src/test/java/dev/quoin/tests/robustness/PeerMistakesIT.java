@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What goes wrong between members: it is refused, and told once for each change of state and not for each packet; the
- * cluster goes on.
+ * Tests that misconfigured peers are rejected while the cluster keeps running. Each problem must be logged once per
+ * state change, not once per packet.
  */
 class PeerMistakesIT {
     private static final int ATTEMPTS = 40;
@@ -45,7 +45,7 @@ class PeerMistakesIT {
     private Path folder;
 
     @Test
-    void strangersAtThePeerPort() throws Exception {
+    void rejectsUnknownPeers() throws Exception {
         NodeSpec spec = NodeSpec.of(program, folder.resolve("a"));
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
@@ -68,7 +68,7 @@ class PeerMistakesIT {
     }
 
     @Test
-    void membersThatDoNotFit() {
+    void rejectsMisconfiguredMembers() {
         NodeSpec spec = NodeSpec.of(program, folder.resolve("a"));
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
@@ -100,7 +100,7 @@ class PeerMistakesIT {
                     "a new cluster with a URL that it does not advertise",
                     member(ports, "b=" + nobody.peerUrl(), "new"),
                     "missing from --initial-advertise-peer-urls");
-            // After all of that, who fits joins.
+            // A correctly configured member can still join.
             try (Node joined = member(ports, there + "," + here, "existing").start()) {
                 assertThat(joined.pid()).isPositive();
                 put(client);
@@ -110,7 +110,7 @@ class PeerMistakesIT {
     }
 
     @Test
-    void aPeerThatCannotBeReachedIsToldOnce() {
+    void logsUnreachablePeerOnce() {
         List<Ports> ports = List.of(Ports.free(), Ports.free(), Ports.free());
         String cluster = "m0=" + ports.get(0).peerUrl() + ",m1=" + ports.get(1).peerUrl() + ",m2="
                 + ports.get(2).peerUrl();
@@ -162,10 +162,10 @@ class PeerMistakesIT {
                 socket.shutdownOutput();
                 socket.getInputStream().readAllBytes();
             } catch (java.net.SocketException e) {
-                // Closed by the member while this was still talking.
+                // The member closed the connection during the write.
             }
         }
-        // Whoever talks rubbish from one host is told of again only when it is rubbish of another kind.
+        // Invalid data from the same host is logged again only if the error differs.
         await("the log tells of " + mistake, () -> lines(node, REFUSED, "127.0.0.1", "not a member") > 0);
         long told = lines(node, REFUSED, "127.0.0.1", "not a member") - before;
         table.row(mistake, REFUSED, Long.toString(told));

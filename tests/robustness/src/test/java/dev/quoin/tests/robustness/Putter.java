@@ -12,7 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Puts keys, several at a time, until it has put enough or the node is gone. */
+/** Puts keys concurrently until it reaches a count or a put fails. */
 final class Putter {
 
     private static final int IN_FLIGHT = 32;
@@ -34,10 +34,10 @@ final class Putter {
     }
 
     /**
-     * Puts so many keys, and waits for the answers, or for the first error.
+     * Puts up to {@code count} keys, stops at the first error, and waits for the outstanding responses.
      *
-     * @param onAcknowledged called with the number of each answer, on the connection's thread
-     * @return how many were acknowledged
+     * @param onAcknowledged called on the connection's thread with the running count of acknowledgments
+     * @return the number of acknowledged puts
      */
     int put(int count, java.util.function.IntConsumer onAcknowledged) throws InterruptedException {
         for (int i = 0; i < count && broken.getCount() > 0; i++) {

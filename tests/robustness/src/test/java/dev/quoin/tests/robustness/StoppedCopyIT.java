@@ -22,9 +22,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A node is stopped at a random moment under load, its data directory is copied as a volume's snapshot would copy it,
- * and the copy is started: it must have everything that was acknowledged before. {@code -Dquoin.copies.rounds=50} makes
- * it 50 times on each backend, {@code -Dquoin.copies.seed=…} repeats a run's choices.
+ * Suspends a node at a random point under load and copies its data directory, like a volume snapshot. A node started
+ * from the copy must have every write that was acknowledged before the copy.
+ *
+ * <p>{@code -Dquoin.copies.rounds=50} sets the number of rounds per backend. {@code -Dquoin.copies.seed=…} repeats a
+ * run's random choices.
  */
 class StoppedCopyIT {
 
@@ -41,7 +43,7 @@ class StoppedCopyIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
-    void copiesHaveWhatWasAcknowledged(String backend) throws InterruptedException {
+    void copiesContainAcknowledgedPuts(String backend) throws InterruptedException {
         ServerProgram program = ServerProgram.underTest();
         assumeTrue(program.isQuoin() || backend.equals("rocksdb"), "etcd has one backend");
         System.out.println("copies of " + backend + ": " + ROUNDS + ", -Dquoin.copies.seed=" + SEED);
@@ -60,7 +62,9 @@ class StoppedCopyIT {
         return program.isQuoin() ? spec.flag("--backend", backend) : spec;
     }
 
-    /** What was acknowledged when the copy was made. The rest of the load goes on behind it. */
+    /**
+     * Copies the data directory under load, and returns the history at that point. The load then runs to completion.
+     */
     private History copy(Node node, ApiClient client, int round) throws InterruptedException {
         int stopAfter = 1 + random.nextInt(PUTS - 100);
         CountDownLatch reached = new CountDownLatch(stopAfter);

@@ -16,7 +16,7 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Somebody who greets a member's peer port as a member does, with whatever it says of itself. */
+/** A fake peer that opens the peer protocol with an arbitrary version and IDs. */
 final class StrangePeer implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 30;
 
@@ -29,7 +29,7 @@ final class StrangePeer implements AutoCloseable {
                 .build();
     }
 
-    /** Opens a stream of messages. Returns with what words it was ended. */
+    /** Opens a message stream and returns a description of how it ended. */
     String greet(String version, String cluster, String from, String to) {
         Metadata headers = new Metadata();
         put(headers, "quoin-peer-version", version);

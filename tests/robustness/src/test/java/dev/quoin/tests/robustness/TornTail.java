@@ -18,12 +18,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The end of the newest segment of a node's log, to be torn as a crash tears it: sectors that were written but not yet
- * synced are lost, and read as zeros, since the segment was allocated before.
+ * Simulates a torn write at the end of a node's newest log segment. Unsynced sectors are lost in a crash and read as
+ * zeros, because segments are preallocated.
  */
 final class TornTail {
 
-    /** What a disk writes as a whole or not at all. */
+    /** The unit that a disk writes atomically. */
     private static final int SECTOR = 512;
 
     private static final int SEGMENT_HEADER = 64;
@@ -51,7 +51,7 @@ final class TornTail {
         }
     }
 
-    /** The log line that says that a tail was repaired, if there is one. */
+    /** Returns the log line that reports a repaired tail, if any. */
     static Optional<String> repairs(Node node) {
         return node.log().soFar().stream()
                 .filter(line -> REPAIRED.matcher(line).find())
@@ -59,9 +59,9 @@ final class TornTail {
     }
 
     /**
-     * Loses what was written since an earlier look, from a random sector on.
+     * Zeroes the segment from a random sector that was written after {@code earlier}.
      *
-     * @return how many bytes were lost
+     * @return the number of bytes lost
      */
     long tear(TornTail earlier, Random random) throws IOException {
         if (!segment.equals(earlier.segment)) {
@@ -80,7 +80,7 @@ final class TornTail {
         return end - from;
     }
 
-    /** Where records of Quoin's format end: a log that is torn there looks as if it had been closed. */
+    /** Returns the record boundaries in Quoin's format. A tear at a boundary looks like a cleanly closed log. */
     private Set<Long> recordEnds() throws IOException {
         Set<Long> ends = new HashSet<>();
         if (segment.toString().endsWith(".log")) {
@@ -98,7 +98,7 @@ final class TornTail {
         return segment;
     }
 
-    /** Behind the last byte that is not zero. */
+    /** Returns the offset after the last nonzero byte. */
     private static long endOfData(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         int end = bytes.length;

@@ -14,9 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node is killed, and the end of its log is torn: of the last puts, which count as never acknowledged, some sectors
- * are lost. Started again it must repair the tail, say so, and have every put from before.
- * {@code -Dquoin.torn.rounds=…} and {@code -Dquoin.torn.seed=…}.
+ * Kills a node and zeroes some log sectors of its last puts, which the test treats as unacknowledged. After a restart,
+ * the node must repair the tail, log the repair, and have all earlier puts.
+ *
+ * <p>The options are {@code -Dquoin.torn.rounds=…} and {@code -Dquoin.torn.seed=…}.
  */
 class TornTailIT {
 
@@ -29,7 +30,7 @@ class TornTailIT {
     private final History history = new History();
 
     @Test
-    void repairsATornTailAndSaysSo() throws InterruptedException, IOException {
+    void repairsAndLogsTornTail() throws InterruptedException, IOException {
         System.out.println("rounds of torn tails: " + ROUNDS + ", -Dquoin.torn.seed=" + SEED);
         Random random = new Random(SEED);
         NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"));
@@ -49,7 +50,7 @@ class TornTailIT {
                 ApiClient client = node.client()) {
             new Putter(client, history, round, random).put(50, count -> {});
             before = TornTail.of(spec);
-            // Nobody hears of these: what a client was not told may be lost.
+            // Ignore the acknowledgments of these puts, so that the history allows them to be lost.
             new Putter(client, history.deaf(), round + "-lost", random).put(20, count -> {});
             node.kill();
             after = TornTail.of(spec);

@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A request that a server must refuse.
+ * A request that a server must reject.
  *
- * @param mistake what is wrong with it
- * @param method to call
+ * @param mistake a description of the mistake
+ * @param method the method to call
  * @param request the request
- * @param expected gRPC code and message of the refusal
- * @param preparation what makes it wrong
+ * @param expected the expected gRPC status code and message
+ * @param preparation sets up the server state that makes the request invalid
  */
 record WrongRequest(
         String mistake, EtcdMethods method, Message request, String expected, Consumer<ApiClient> preparation) {
@@ -37,7 +37,7 @@ record WrongRequest(
         this(mistake, method, request.build(), expected, client -> {});
     }
 
-    /** Asks; answers with code and message. */
+    /** Sends the request and returns the status code and message. */
     String ask(ApiClient client) {
         try {
             return "OK: " + client.call(method, request, Message.class);
@@ -46,7 +46,7 @@ record WrongRequest(
         }
     }
 
-    /** @param newest whether to try what only the newest etcd survives */
+    /** @param newest true to include requests that older etcd versions do not survive */
     static List<WrongRequest> all(boolean newest) {
         List<WrongRequest> all = new ArrayList<>(List.of(
                 new WrongRequest(

@@ -1,2 +1,2 @@
-/** What a node promises when it is killed, when its files are torn, when it is full and when it is misused. */
+/** Tests of a node's guarantees under kills, torn writes, full disks and misuse. */
 package dev.quoin.tests.robustness;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code --discovery-token} and {@code --discovery-endpoints}: members that know no more than another cluster. */
+/** Tests bootstrapping through another cluster with {@code --discovery-token} and {@code --discovery-endpoints}. */
 class DiscoveryIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -38,7 +38,7 @@ class DiscoveryIT {
     }
 
     @Test
-    void membersFindEachOtherInAClusterOfOurs() throws Exception {
+    void discoversPeersThroughQuoin() throws Exception {
         try (RegistryNode registry = new RegistryNode(ServerProgram.underTest(), folder)) {
             findEachOther(registry);
             refuseOneTooMany(registry);
@@ -47,7 +47,7 @@ class DiscoveryIT {
     }
 
     @Test
-    void membersFindEachOtherInAnEtcd() throws Exception {
+    void discoversPeersThroughEtcd() throws Exception {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         try (RegistryNode registry = new RegistryNode(Peer.require().server(), folder)) {
             findEachOther(registry);
@@ -56,7 +56,7 @@ class DiscoveryIT {
     }
 
     @Test
-    void aUserWithCertificatesFindsOthersToo() throws Exception {
+    void discoversPeersWithTlsAndAuth() throws Exception {
         try (RegistryNode registry = new RegistryNode(ServerProgram.underTest(), folder)) {
             registry.size("secure", "3");
             registry.admitOnly("finder", "secret");
@@ -75,7 +75,7 @@ class DiscoveryIT {
     }
 
     @Test
-    void whoIsNotThereIsAskedAgainUntilTheMemberIsStopped() {
+    void retriesUnreachableDiscoveryServiceUntilStopped() {
         String nowhere = Ports.free().clientUrl();
         Node node = spec("m0", "token", nowhere)
                 .flag("--discovery-request-timeout", "200ms")

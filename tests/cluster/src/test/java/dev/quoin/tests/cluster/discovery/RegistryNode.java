@@ -25,7 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The cluster of one in which others find each other: in clear on one port, under TLS on another. */
+/** A single-member cluster used as the discovery service, with one plaintext port and one TLS port. */
 final class RegistryNode implements AutoCloseable {
     private static final String PREFIX = "/_etcd/registry/";
 
@@ -61,12 +61,12 @@ final class RegistryNode implements AutoCloseable {
         return folder.resolve("registry-ca.crt").toString();
     }
 
-    /** A certificate that it lets in, or that one's key. */
+    /** Returns the path of a client certificate that the service accepts, or of its key. */
     String memberFile(String ending) {
         return folder.resolve("member." + ending).toString();
     }
 
-    /** Says how large the cluster of a token is to be. */
+    /** Sets the expected cluster size for a discovery token. */
     void size(String token, String size) {
         try (ApiClient client = node.client()) {
             PutRequest request = PutRequest.newBuilder()
@@ -77,7 +77,7 @@ final class RegistryNode implements AutoCloseable {
         }
     }
 
-    /** From now on nobody is let in but root, and a user who may use the registry and nothing else. */
+    /** Enables authentication with two users: root, and one that can access only the discovery keys. */
     void admitOnly(String user, String password) {
         try (ApiClient client = node.client()) {
             user(client, "root", "root", "root");

@@ -1,2 +1,2 @@
-/** Members of a new cluster that find each other in another cluster. */
+/** Tests of cluster bootstrap through a discovery service. */
 package dev.quoin.tests.cluster.discovery;

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A machine of the manual: a folder in place of its root, with Quoin in {@code /opt/quoin}, and a shell that stays open
- * as a terminal does, so that variables last. The first command that fails ends it.
+ * Simulates a machine from the manual. A directory is its root, with Quoin in {@code /opt/quoin}. One shell stays open,
+ * so that variables persist between steps, and exits when a command fails.
  */
 final class Machine implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -39,20 +39,20 @@ final class Machine implements AutoCloseable {
         }
         Path distribution = ServerProgram.underTest().executable().getParent().getParent();
         Files.createSymbolicLink(root.resolve("opt/quoin"), distribution);
-        // What is copied to another machine is copied to its folder. The users of services are not there.
+        // Remote copies become local copies. Service users do not exist here, so chown does nothing.
         Files.createSymbolicLink(root.resolve("bin/scp"), Path.of("/bin/cp"));
         Files.createSymbolicLink(root.resolve("bin/chown"), Path.of("/bin/true"));
         shell = new Command(List.of("sh", "-e"))
                 .with("PATH", root.resolve("bin") + ":" + root.resolve("opt/quoin/bin") + ":" + System.getenv("PATH"))
                 .with("QUOINCTL_CONTEXTS", contexts(root).toString())
-                // Machines that run tests can be slow.
+                // Test machines can be slow.
                 .with("ETCDCTL_DIAL_TIMEOUT", "30s")
                 .with("ETCDCTL_COMMAND_TIMEOUT", "30s")
                 .background();
         shell.type("exec 2>&1; cd '" + root + "'");
     }
 
-    /** Where no endpoint is named, quoinctl asks the machine's own member. */
+    /** Writes a quoinctl context that makes the machine's own member the default endpoint. */
     private Path contexts(Path root) throws IOException {
         Path file = Files.createFile(
                 root.resolve("contexts.json"),
@@ -63,7 +63,7 @@ final class Machine implements AutoCloseable {
                         + places.on(name, "127.0.0.1:2379") + "\"]}}}");
     }
 
-    /** Types the commands of a step, and compares what they print with what the page says. */
+    /** Runs the commands of a step and compares their output with the page. */
     void run(Step step) throws IOException {
         StringBuilder commands = new StringBuilder();
         int before = shell.output().soFar().size();
@@ -89,7 +89,7 @@ final class Machine implements AutoCloseable {
         return Arrays.stream(shown.split("…", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
     }
 
-    /** The commands are read from a file, so that none of them takes what is typed next for its input. */
+    /** Sources the commands from a file, so that none of them reads later commands from stdin. */
     private void type(String commands) throws IOException {
         String end = "-- end of " + ++typed;
         Path file = Files.writeString(places.root(name).resolve("commands-" + typed), places.on(name, commands));
@@ -102,7 +102,7 @@ final class Machine implements AutoCloseable {
         return services.lastWords();
     }
 
-    /** Links that lead out of the test's folder go first, as its removal would complain of them. */
+    /** Stops all processes and deletes symbolic links, which JUnit would warn about during cleanup. */
     @Override
     public void close() throws IOException {
         shell.close();

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Types the commands of the manual's pages from the first to the last, on machines that are folders. Most pages begin
- * with the three members that {@code docs/cluster.md} founds.
+ * Runs the commands on the manual's pages in order, on simulated machines. Most pages start from the three-member
+ * cluster that {@code docs/cluster.md} bootstraps.
  */
 class ManualIT {
     private static final String FOUNDATION = "Found a cluster";
@@ -50,7 +50,7 @@ class ManualIT {
         run(Page.of(name).steps());
     }
 
-    /** Archives of whatever version hold the distribution that is there. */
+    /** The archives of both versions contain the current distribution. */
     @Test
     void install() throws IOException {
         run(Page.of("cluster").section(FOUNDATION));
@@ -78,8 +78,8 @@ class ManualIT {
     }
 
     /**
-     * The three are etcds, whose settings are the same but for names of variables and folders. EtcdExchangeIT has the
-     * control plane of kubeadm.
+     * Starts three etcd members from the same settings, with other variable and directory names. EtcdExchangeIT covers
+     * the kubeadm section.
      */
     @Test
     void migration() throws IOException {

@@ -9,9 +9,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The shell commands of a page. They stand in blocks of the language {@code sh}; a line {@code # on m2 and m3} says for
- * which machines the following ones are, {@code # on each machine} means all three, and the first machine is meant
- * where nothing is said. A block without a language behind them has what they print.
+ * Parses the shell commands from the {@code sh} code blocks of a manual page.
+ *
+ * <p>A line such as {@code # on m2 and m3} selects the machines for the following commands, and
+ * {@code # on each machine} selects all three. The default is m1. A following block without a language has the expected
+ * output.
  */
 public final class Page {
     private static final Path FOLDER = Path.of("../../docs");
@@ -40,7 +42,7 @@ public final class Page {
                     case FENCE + "sh" -> page.commands(i + 2, block);
                     case FENCE -> page.shown(block);
                     default -> {
-                        // A file, and no commands.
+                        // Other blocks show file contents, not commands.
                     }
                 }
                 i = end;
@@ -53,7 +55,7 @@ public final class Page {
         return steps;
     }
 
-    /** The steps below one heading. */
+    /** Returns the steps under a heading. */
     public List<Step> section(String heading) {
         return steps.stream().filter(step -> step.section().equals(heading)).toList();
     }

@@ -8,11 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts places of this test where the manual has addresses and folders: for each address and port a free port of the
- * loopback, for each machine's root a folder. What was put so once is left alone.
+ * Maps the manual's addresses to free loopback ports, and each machine's root to a test directory. Mapping an already
+ * mapped text does not change it.
  */
 final class Places {
-    /** Ports of the manual have four digits, and those of the test five. */
+    /** Matches only the manual's ports, which have four digits. Test ports have five. */
     private static final Pattern ADDRESS = Pattern.compile("\\b(10\\.0\\.0\\.(\\d)|127\\.0\\.0\\.1):(\\d{4})\\b");
 
     private static final Pattern FOLDER = Pattern.compile("(?<![\\w./-])/(etc|opt|var/lib|backup)\\b");
@@ -21,17 +21,17 @@ final class Places {
     private final Path folder;
     private final Map<String, Integer> ports = new HashMap<>();
 
-    /** @param folder for all roots, and for the folder that the machines share */
+    /** @param folder the parent of all machine roots and of the shared backup directory */
     Places(Path folder) {
         this.folder = folder;
     }
 
-    /** What stands for the root of a machine. */
+    /** Returns the directory that serves as a machine's root. */
     Path root(String machine) {
         return folder.resolve(machine);
     }
 
-    /** A text as it must be typed on a machine. */
+    /** Rewrites the addresses and paths in a text for a machine. */
     String on(String machine, String text) {
         String local = ADDRESS.matcher(text)
                 .replaceAll(address -> "127.0.0.1:"

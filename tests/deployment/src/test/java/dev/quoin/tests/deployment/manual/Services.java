@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The services of a machine, as {@code systemctl} starts and stops them: by nothing but a file of variables. */
+/** Simulates {@code systemctl} for one machine. Each service is configured only by its environment file. */
 final class Services implements AutoCloseable {
     private static final int LAST_WORDS = 8;
 
@@ -31,7 +31,7 @@ final class Services implements AutoCloseable {
         switch (action) {
             case "start", "restart" -> running.put(service, start(service));
             case "stop" -> {
-                // That is what has been done.
+                // The service was already stopped above.
             }
             default -> throw new IllegalArgumentException("systemctl " + action);
         }
@@ -42,7 +42,7 @@ final class Services implements AutoCloseable {
         boolean etcd = service.equals("etcd");
         Path program = etcd ? Peer.require().etcd() : root.resolve("opt/quoin/bin/quoin");
         Path settings = root.resolve(etcd ? "etc/default/etcd" : "etc/quoin/member.env");
-        // What variables of the shell have put there: from now on the commands find it as the service does.
+        // Map the values that came from shell variables too, so that commands and the service agree.
         Files.writeString(settings, places.on(machine, Files.readString(settings)));
         Command command = new Command(List.of(program.toString()));
         for (String line : Files.readAllLines(settings)) {
@@ -52,7 +52,7 @@ final class Services implements AutoCloseable {
         return command.background();
     }
 
-    /** The ends of all logs, for messages of tests that fail. */
+    /** Returns the tail of each service's log, for failure messages. */
     String lastWords() {
         StringBuilder words = new StringBuilder();
         running.forEach((name, service) -> {

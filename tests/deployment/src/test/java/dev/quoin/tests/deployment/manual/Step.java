@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Commands that a page has for some machines.
+ * A group of commands from a manual page.
  *
- * @param section the heading that they stand below
- * @param line where they begin in the page
- * @param machines the names of those on which they are typed, one after the other
- * @param commands line by line
- * @param shown what the page says that they print; {@code …} stands for anything
+ * @param section the heading of the enclosing section
+ * @param line the line number of the first command
+ * @param machines the machines on which to run the commands, in order
+ * @param commands the command lines
+ * @param shown the expected output, in which {@code …} matches anything
  */
 public record Step(String section, int line, List<String> machines, List<String> commands, List<String> shown) {
 
-    /** The same with other commands. */
+    /** Returns a copy with each command edited. */
     Step edited(UnaryOperator<String> edit) {
         return new Step(section, line, machines, commands.stream().map(edit).toList(), shown);
     }

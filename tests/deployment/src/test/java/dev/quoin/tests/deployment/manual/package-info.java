@@ -1,2 +1,2 @@
-/** The commands in the pages of {@code docs/}, typed as they stand there. */
+/** Tests that run the commands in {@code docs/} as written. */
 package dev.quoin.tests.deployment.manual;

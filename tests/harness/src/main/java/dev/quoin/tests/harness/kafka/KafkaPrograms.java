@@ -4,15 +4,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The jars of Kafka's server: those of the folder that {@code -Dquoin.kafka} names, such as {@code libs} of a release,
- * or the class path of the tests, which has them with the Maven profile {@code kafka}.
+ * The Kafka server jars. They come from the directory in {@code -Dquoin.kafka}, such as a release's {@code libs}, or
+ * from the test class path with the Maven profile {@code kafka}.
  *
- * @param classPath in Java's notation
+ * @param classPath the Java class path for the server
  */
 public record KafkaPrograms(String classPath) {
     private static final String PROPERTY = "quoin.kafka";
 
-    /** The jars, if they are there. */
+    /** Returns the jars, if they are available. */
     public static Optional<KafkaPrograms> find() {
         String named = System.getProperty(PROPERTY, "");
         if (!named.isEmpty()) {
@@ -23,7 +23,7 @@ public record KafkaPrograms(String classPath) {
                 : Optional.of(new KafkaPrograms(System.getProperty("java.class.path", "")));
     }
 
-    /** What to say where a test is skipped because there are none. */
+    /** Returns the reason to give when a test is skipped because Kafka is missing. */
     public static String missing() {
         return "no server of Kafka to test with: add -Pkafka, or name the folder of its jars by -D" + PROPERTY;
     }

@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One broker of Kafka, which is its own controller. It takes connections some seconds after its start. For one thread.
+ * A single Kafka broker that is also the controller. It accepts connections a few seconds after starting. Not
+ * thread-safe.
  */
 public final class KafkaServer implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -24,9 +25,9 @@ public final class KafkaServer implements AutoCloseable {
     private BackgroundCommand process;
 
     /**
-     * Makes a broker and starts it.
+     * Creates and starts a broker.
      *
-     * @param folder for its data, which is empty
+     * @param folder an empty directory for its data
      */
     public KafkaServer(KafkaPrograms programs, Path folder) {
         this.programs = programs;
@@ -69,17 +70,17 @@ public final class KafkaServer implements AutoCloseable {
         return new Command(words);
     }
 
-    /** Where it listens. */
+    /** Returns the broker's host and port. */
     public String endpoint() {
         return ports.clientEndpoint();
     }
 
-    /** Starts it again after {@link #kill}. */
+    /** Restarts the broker after {@link #kill}. */
     public void start() {
         process = begin();
     }
 
-    /** Kills it, and waits until it is gone. */
+    /** Kills the broker and waits for it to exit. */
     public void kill() {
         ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly);
         process.errors().toEnd(PATIENCE);

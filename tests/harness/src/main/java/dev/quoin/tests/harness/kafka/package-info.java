@@ -1,4 +1,4 @@
-/** Apache Kafka on the loopback, as a service that members of a cluster share. */
+/** Runs Apache Kafka on the loopback interface for shared-log tests. */
 @NullMarked
 package dev.quoin.tests.harness.kafka;
 

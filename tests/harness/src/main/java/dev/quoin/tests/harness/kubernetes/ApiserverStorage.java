@@ -17,7 +17,7 @@ import dev.quoin.tests.harness.ApiClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The requests that a kube-apiserver makes of its storage, in the form in which it makes them. */
+/** Sends storage requests in the same form as kube-apiserver. */
 public final class ApiserverStorage {
 
     private static final ByteString COMPACT_KEY = ByteString.copyFromUtf8("compact_rev_key");
@@ -36,12 +36,12 @@ public final class ApiserverStorage {
         return guarded(key, 0, put(key, value, lease));
     }
 
-    /** Replaces an object that must not have been changed since. */
+    /** Replaces an object if its mod revision still matches. */
     public TxnResponse update(String key, long revision, ByteString value) {
         return guarded(key, revision, put(key, value, 0));
     }
 
-    /** Deletes an object that must not have been changed since. */
+    /** Deletes an object if its mod revision still matches. */
     public TxnResponse delete(String key, long revision) {
         return guarded(
                 key,
@@ -51,7 +51,7 @@ public final class ApiserverStorage {
                         .build());
     }
 
-    /** The request that creates an object, for those who send many of them. */
+    /** Builds a create request without sending it, for bulk loads. */
     public static TxnRequest creation(String key, ByteString value) {
         return ifUnchanged(key, 0, put(key, value, 0));
     }
@@ -85,13 +85,13 @@ public final class ApiserverStorage {
                 RangeResponse.class);
     }
 
-    /** How many objects there are under a prefix. */
+    /** Counts the objects under a prefix. */
     public long count(String prefix) {
         return range(bytes(prefix), prefix, RangeRequest.newBuilder().setCountOnly(true))
                 .getCount();
     }
 
-    /** A page of a list, at a revision or, with 0, at the newest one. */
+    /** Returns one page of a list at a revision, or at the latest revision if it is 0. */
     public Page page(String prefix, ByteString from, long revision, int limit) {
         RangeResponse answer = range(
                 from, prefix, RangeRequest.newBuilder().setRevision(revision).setLimit(limit));
@@ -102,7 +102,7 @@ public final class ApiserverStorage {
                 answer.getCount());
     }
 
-    /** A whole list, page by page, all of it at the revision of the first. */
+    /** Lists all objects page by page, at the revision of the first page. */
     public List<KeyValue> list(String prefix, int limit) {
         List<KeyValue> all = new ArrayList<>();
         Page page = page(prefix, bytes(prefix), 0, limit);
@@ -122,7 +122,7 @@ public final class ApiserverStorage {
                 RangeResponse.class);
     }
 
-    /** One of several servers takes the right to compact: the one that knows the key's version. */
+    /** Claims the next compaction. Among competing apiservers, the one that knows the key's current version wins. */
     public TxnResponse takeCompaction(long version, long revision) {
         return client.call(
                 EtcdMethods.KV_TXN,
@@ -160,7 +160,7 @@ public final class ApiserverStorage {
         return ByteString.copyFromUtf8(text);
     }
 
-    /** Where a prefix that ends in a slash ends. */
+    /** Returns the range end for a prefix that ends in a slash. */
     public static ByteString end(String prefix) {
         return bytes(prefix.substring(0, prefix.length() - 1) + '0');
     }

@@ -11,7 +11,7 @@ import dev.quoin.tests.harness.ApiStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A watch as an apiserver's cache opens it. */
+/** A watch with the options that the apiserver's watch cache uses. */
 public final class Watching implements AutoCloseable {
 
     private final ApiStream stream;
@@ -39,7 +39,7 @@ public final class Watching implements AutoCloseable {
         return events;
     }
 
-    /** Up to which revision every event has come. */
+    /** Requests a progress notification and returns its revision. */
     public long progress() {
         stream.send(WatchRequest.newBuilder()
                 .setProgressRequest(WatchProgressRequest.getDefaultInstance())
@@ -51,7 +51,7 @@ public final class Watching implements AutoCloseable {
         return answer.getHeader().getRevision();
     }
 
-    /** The response that ends it. */
+    /** Returns the next response, which must cancel the watch. */
     public WatchResponse end() {
         WatchResponse answer = stream.next(WatchResponse.class);
         if (!answer.getCanceled()) {

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The files of a server, and the commands that work on them. PostgreSQL refuses to run as root, so the folder belongs
- * to nobody where the tests do.
+ * A PostgreSQL data directory and the commands that operate on it. PostgreSQL refuses to run as root, so the user
+ * {@code nobody} owns the directory if the tests run as root.
  */
 final class PostgresFolder {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -66,7 +66,7 @@ final class PostgresFolder {
                 .with("LC_ALL", "C"));
     }
 
-    /** Copies a running server, to be its standby. */
+    /** Copies a running server's data to create a standby. */
     void copy(String connection) {
         delete(data);
         run(command("pg_basebackup", "--dbname=" + connection, "--checkpoint=fast", "--no-sync"));
@@ -77,7 +77,7 @@ final class PostgresFolder {
         }
     }
 
-    /** Adds to the configuration; what comes last counts. */
+    /** Appends settings to the configuration. Later settings override earlier ones. */
     void configure(Map<String, String> settings) {
         StringBuilder lines = new StringBuilder();
         settings.forEach((name, value) -> lines.append(name)
@@ -91,7 +91,7 @@ final class PostgresFolder {
         }
     }
 
-    /** Tells the running server something, and waits until it is done. */
+    /** Runs a {@code pg_ctl} command and waits for it to finish. */
     void control(String what) {
         run(command("pg_ctl", what));
     }

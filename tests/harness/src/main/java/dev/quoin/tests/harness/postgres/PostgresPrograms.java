@@ -11,19 +11,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The programs of PostgreSQL.
+ * A PostgreSQL installation.
  *
- * <p>They are looked for in the folder that {@code -Dquoin.postgres} names, then on {@code PATH}, then where the
- * packages of Linux put them.
+ * <p>It is taken from {@code -Dquoin.postgres} if set, and otherwise from {@code PATH} or the standard locations of
+ * Linux packages.
  *
- * @param bin the folder that holds them
+ * @param bin the directory that contains the executables
  */
 public record PostgresPrograms(Path bin) {
     private static final String PROPERTY = "quoin.postgres";
     private static final List<String> NEEDED = List.of("initdb", "postgres", "pg_ctl", "pg_basebackup");
     private static final List<Path> PACKAGES = List.of(Path.of("/usr/lib/postgresql"), Path.of("/usr/lib64/pgsql"));
 
-    /** The programs, if this machine has them. */
+    /** Returns the installation, if this machine has one. */
     public static Optional<PostgresPrograms> find() {
         String named = System.getProperty(PROPERTY, "");
         if (!named.isEmpty()) {
@@ -37,13 +37,13 @@ public record PostgresPrograms(Path bin) {
                 .findFirst();
     }
 
-    /** What to say where a test is skipped because there are none. */
+    /** Returns the reason to give when a test is skipped because PostgreSQL is missing. */
     public static String missing() {
         return "no PostgreSQL to test with: install it, or name the folder of its " + String.join(", ", NEEDED)
                 + " by -D" + PROPERTY;
     }
 
-    /** A folder for each version that is installed, the newest first. */
+    /** Returns the {@code bin} directory of each installed version, newest first. */
     private static Stream<Path> installed() {
         return PACKAGES.stream()
                 .filter(Files::isDirectory)

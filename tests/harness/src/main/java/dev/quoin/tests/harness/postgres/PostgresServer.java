@@ -8,11 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server of PostgreSQL on the loopback, a primary or a standby, with data of its own. Its database is
- * {@code postgres}, its user {@link #USER}. For one thread.
+ * A PostgreSQL primary or standby on the loopback interface, with the database {@code postgres} and the user
+ * {@link #USER}. Not thread-safe.
  */
 public final class PostgresServer implements AutoCloseable {
-    /** The user, who may do everything. */
+    /** The superuser's name. */
     public static final String USER = "quoin";
 
     /** The user's password. */
@@ -30,9 +30,9 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /**
-     * Makes a server and starts it.
+     * Creates and starts a primary.
      *
-     * @param settings what its configuration file says besides
+     * @param settings additional configuration settings
      */
     public static PostgresServer primary(PostgresPrograms programs, Map<String, String> settings) {
         PostgresServer server =
@@ -44,7 +44,7 @@ public final class PostgresServer implements AutoCloseable {
         });
     }
 
-    /** Leaves nothing behind where the beginning fails. */
+    /** Runs the setup, and closes this server if the setup fails. */
     private PostgresServer orNothing(Runnable beginning) {
         try {
             beginning.run();
@@ -56,9 +56,9 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /**
-     * Makes a copy of this server that follows it, and starts it.
+     * Creates and starts a standby of this server.
      *
-     * @param name by which this one knows the copy
+     * @param name the standby's {@code application_name}
      */
     public PostgresServer standby(String name) {
         PostgresServer standby = new PostgresServer(
@@ -66,10 +66,9 @@ public final class PostgresServer implements AutoCloseable {
         return standby.orNothing(() -> standby.follow(this, name));
     }
 
-    /** Begins anew as a copy of another server. It must not run; its own data are lost. */
+    /** Discards this server's data and starts it as a standby of another server. This server must be stopped. */
     public void follow(PostgresServer primary, String name) {
-        // Under another name, because a server counts whoever has the name of a synchronous standby, also while it
-        // copies.
+        // Copy under another name, or the primary would count the backup connection as its synchronous standby.
         folder.copy(primary.connection("copy"));
         configure(Map.of("primary_conninfo", primary.connection(name)));
         start();
@@ -96,7 +95,7 @@ public final class PostgresServer implements AutoCloseable {
         folder.control("reload");
     }
 
-    /** Starts the server, and waits until it takes connections. */
+    /** Starts the server and waits until it accepts connections. */
     public void start() {
         BackgroundCommand started = folder.server();
         process = started;
@@ -105,12 +104,12 @@ public final class PostgresServer implements AutoCloseable {
                         line -> line.contains("ready to accept"), PATIENCE, "the line that says it takes connections");
     }
 
-    /** Kills the server. What was not synced by then is lost only if the machine falls too. */
+    /** Kills the server. Unsynced writes survive, because the operating system keeps running. */
     public void kill() {
         BackgroundCommand running = process;
         if (running != null) {
             ProcessHandle.of(running.pid()).ifPresent(server -> {
-                // They hold the stream too, and one that waits for a standby may outlive the server.
+                // Child processes keep stderr open, and one that waits for a standby can outlive the server.
                 List<ProcessHandle> children = server.descendants().toList();
                 server.destroyForcibly();
                 children.forEach(ProcessHandle::destroyForcibly);
@@ -120,12 +119,12 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** Makes a standby the primary. */
+    /** Promotes this standby to primary. */
     public void promote() {
         folder.control("promote");
     }
 
-    /** Where it listens. */
+    /** Returns the server's host and port. */
     public String endpoint() {
         return "127.0.0.1:" + port;
     }

@@ -1,6 +1,4 @@
-/**
- * PostgreSQL on the loopback, as a server that members of a cluster share: started, crashed and failed over by tests.
- */
+/** Starts, crashes and fails over PostgreSQL servers on the loopback interface for shared-log tests. */
 @NullMarked
 package dev.quoin.tests.harness.postgres;
 

@@ -27,16 +27,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Strangers misuse the ports for clients and for members, in clear text and TLS, in every way there is. Whoever was
- * connected before is served all the while, newcomers are served afterwards, and memory stays bounded. By itself, all
- * attacks come at a time, for some seconds.
+ * Runs denial-of-service attacks against a test node's client and peer ports, in plaintext and over TLS. Existing
+ * clients must be served throughout, new clients must be served afterwards, and memory must stay bounded. By default,
+ * all attacks run together for a few seconds.
  *
- * <p>On a quiet machine, {@code taskset -c 0} before the command and {@code -Dquoin.abuse.seconds=10
- * -Dquoin.abuse.bar=2 -Dquoin.abuse.core=1} behind it make one attack after the other, from a processor of its own. The
- * test then asks that others wait at most twice as long as on the quiet node, and no longer than that ten seconds
- * later. Where they did not, it measures twice more, and the median counts.
+ * <p>To measure each attack separately on an idle machine, prefix the command with {@code taskset -c 0} and add
+ * {@code -Dquoin.abuse.seconds=10 -Dquoin.abuse.bar=2 -Dquoin.abuse.core=1}, which gives the attacker its own core.
+ * Client p99 latency must then stay within twice the baseline, both during the attack and within 10 s after it. If an
+ * attack exceeds the limit, the test repeats it twice and uses the median.
  *
- * <p>{@code -Dquoin.abuse.only=PING} makes one attack alone.
+ * <p>{@code -Dquoin.abuse.only=PING} selects a single attack.
  */
 class AbuseIT {
     private static final Duration EACH = Duration.ofSeconds(Integer.getInteger("quoin.abuse.seconds", 0));
@@ -63,7 +63,7 @@ class AbuseIT {
     }
 
     @Test
-    void othersAreServed() throws IOException {
+    void servesClientsDuringAttacks() throws IOException {
         List<Target> targets = List.of(
                 new Target(clear.client(), false, false),
                 new Target(secure.client(), true, false),
@@ -72,7 +72,7 @@ class AbuseIT {
         try (Node node = spec().start();
                 Neighbours neighbours = new Neighbours(clients())) {
             neighbours.p99Millis(SECOND);
-            // Before attacks are measured one by one, this also compiles what they meet.
+            // This also warms up the JIT before attacks are measured separately.
             attack(node, neighbours, List.of(Attack.values()), targets);
             if (!EACH.isZero()) {
                 neighbours.p99Millis(WARM_UP);
@@ -126,7 +126,7 @@ class AbuseIT {
                 .isLessThanOrEqualTo(BAR);
     }
 
-    /** Returns how much longer others waited than before. */
+    /** Runs the attacks and returns the ratio of p99 latency during them to p99 latency before them. */
     private double attack(Node node, Neighbours neighbours, List<Attack> attacks, List<Target> targets)
             throws IOException {
         ProcessMemory memory = new ProcessMemory(node);

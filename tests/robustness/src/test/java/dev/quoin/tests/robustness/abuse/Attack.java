@@ -11,9 +11,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
-/** What strangers do to a port. Each goes on until the server ends the connection, and is then begun again. */
+/** Denial-of-service attacks on a port. Each runs until the server closes the connection, and then restarts. */
 enum Attack {
-    /** Connections on which nothing is said. */
+    /** Opens connections and sends nothing. */
     IDLE(10_000, 5) {
         @Override
         void once(Target target) throws IOException {
@@ -22,7 +22,7 @@ enum Attack {
             }
         }
     },
-    /** A head that never ends, one byte a second. */
+    /** Sends an endless HTTP header at 1 byte per second. */
     SLOW_HEADERS(1000, 1) {
         @Override
         void once(Target target) throws IOException {
@@ -35,7 +35,7 @@ enum Attack {
             }
         }
     },
-    /** The same greeting again and again, which costs the server a signature and the client nothing. */
+    /** Replays a TLS ClientHello, which costs the server a signature and the client nothing. */
     HANDSHAKES(16, 0) {
         @Override
         void once(Target target) throws IOException {
@@ -45,7 +45,7 @@ enum Attack {
             }
         }
     },
-    /** One handshake after the other on one connection. */
+    /** Renegotiates TLS repeatedly on one connection. */
     RENEGOTIATION(4, 0) {
         @Override
         void once(Target target) throws IOException {
@@ -59,21 +59,21 @@ enum Attack {
             }
         }
     },
-    /** Text without end. */
+    /** Sends an endless JSON string. */
     HUGE_JSON(16, 0) {
         @Override
         void once(Target target) throws IOException {
             post(target, "{\"key\":\"", "AAAA".repeat(16_384), Integer.MAX_VALUE);
         }
     },
-    /** Requests that are nearly as large as they may be, and never complete. */
+    /** Sends requests that approach the size limit and never complete. */
     UNFINISHED_JSON(400, 1) {
         @Override
         void once(Target target) throws IOException {
             post(target, "{\"key\":\"", "AAAA".repeat(16_384), 47);
         }
     },
-    /** Lists in lists in lists. */
+    /** Sends deeply nested JSON arrays. */
     DEEP_JSON(4, 0) {
         @Override
         void once(Target target) throws IOException {
@@ -84,7 +84,7 @@ enum Attack {
             }
         }
     },
-    /** Calls that are taken back at once (CVE-2023-44487). */
+    /** Starts calls and resets them immediately (CVE-2023-44487). */
     RAPID_RESET(4, 0) {
         @Override
         void once(Target target) throws IOException {
@@ -99,7 +99,7 @@ enum Attack {
             });
         }
     },
-    /** Headers that go on for ever. */
+    /** Sends endless CONTINUATION frames. */
     CONTINUATION(4, 0) {
         @Override
         void once(Target target) throws IOException {
@@ -115,21 +115,21 @@ enum Attack {
             });
         }
     },
-    /** Settings, each of which wants an answer. */
+    /** Floods SETTINGS frames, each of which requires an acknowledgment. */
     SETTINGS(4, 0) {
         @Override
         void once(Target target) throws IOException {
             always(target, new Frames().add(Frames.SETTINGS, 0, 0, new byte[] {0, 4, 0, 1, 0, 0}));
         }
     },
-    /** Pings, each of which wants an answer. */
+    /** Floods PING frames, each of which requires an acknowledgment. */
     PING(4, 0) {
         @Override
         void once(Target target) throws IOException {
             always(target, new Frames().add(Frames.PING, 0, 0, new byte[8]));
         }
     },
-    /** Messages of which the last byte never comes, many on a connection. */
+    /** Sends many incomplete gRPC messages on each connection. */
     UNFINISHED_MESSAGES(16, 1) {
         @Override
         void once(Target target) throws IOException {
@@ -156,22 +156,22 @@ enum Attack {
     final int connections;
     private final int pauseSeconds;
 
-    /** @param pauseSeconds before a connection that was ended is begun again */
+    /** @param pauseSeconds the delay before reconnecting */
     Attack(int connections, int pauseSeconds) {
         this.connections = connections;
         this.pauseSeconds = pauseSeconds;
     }
 
-    /** Opens a connection and misuses it until it ends. */
+    /** Opens one connection and attacks until it closes. */
     abstract void once(Target target) throws IOException;
 
-    /** Misuses one connection after the other, and counts them. */
+    /** Repeats the attack forever, and calls {@code ended} each time a connection closes. */
     void repeat(Target target, Runnable ended) {
         while (true) {
             try {
                 once(target);
             } catch (IOException cutOff) {
-                // as it should be
+                // Expected: the server closed the connection.
             }
             ended.run();
             pause(pauseSeconds);
@@ -194,7 +194,7 @@ enum Attack {
         socket.getInputStream().transferTo(OutputStream.nullOutputStream());
     }
 
-    /** Sends a body in pieces, and then waits for the server's word. */
+    /** Sends a chunked body without finishing it, and waits for the server to respond or close. */
     private static void post(Target target, String begin, String piece, int pieces) throws IOException {
         try (Socket socket = target.open("http/1.1")) {
             write(socket, HEAD + "Transfer-Encoding: chunked\r\n\r\n" + chunk(begin));
@@ -220,7 +220,7 @@ enum Attack {
     }
 
     private interface Batch {
-        /** @param first the first stream that is free */
+        /** @param first the first unused stream ID */
         Frames from(int first);
     }
 
@@ -231,7 +231,7 @@ enum Attack {
                 try {
                     discard(socket);
                 } catch (IOException e) {
-                    // The other thread is told too.
+                    // The writing thread gets the error too.
                 }
             });
             for (int first = 1; first > 0; first += 200) {

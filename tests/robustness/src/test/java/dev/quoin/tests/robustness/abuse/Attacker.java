@@ -7,22 +7,19 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * A process of its own that misuses ports until it is told that it is enough, and then says how many connections were
- * ended.
- */
+/** A separate process that runs attacks until it receives input, and then prints how many connections were closed. */
 final class Attacker {
     private static final long PATIENCE_NANOS = 10_000_000_000L;
     private static final long PAUSE_NANOS = 10_000_000;
 
-    /** The processor that strangers have for themselves, as {@code taskset} counts them. */
+    /** The CPU reserved for the attacker, in {@code taskset} notation. */
     private static final String CORE = System.getProperty("quoin.abuse.core", "");
 
     private Attacker() {}
 
     /**
-     * The command line for so many attacks at a time. It gets what time of the processors nobody else wants: strangers
-     * have machines of their own.
+     * Returns the command line that runs the attacks concurrently. The process has the lowest priority, because real
+     * attackers do not share the server's CPUs.
      */
     static List<String> command(List<Attack> attacks, List<Target> targets) {
         List<String> words = new ArrayList<>();
@@ -47,7 +44,7 @@ final class Attacker {
         for (int i = 0; i < words.length; i += 2) {
             Attack attack = Attack.valueOf(words[i]);
             Target target = Target.of(words[i + 1]);
-            // All ports together get as many.
+            // Divide the attack's connections among the ports.
             int ports = Collections.frequency(List.of(words), words[i]);
             for (int n = 0; n < attack.connections; n += ports) {
                 wanted++;

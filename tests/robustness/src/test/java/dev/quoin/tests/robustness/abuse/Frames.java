@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Frames of HTTP/2 (RFC 9113), one behind the other. */
+/** Builds a sequence of HTTP/2 frames (RFC 9113). */
 final class Frames {
     static final int DATA = 0;
     static final int HEADERS = 1;
@@ -15,15 +15,15 @@ final class Frames {
     static final int END_STREAM = 1;
     static final int END_HEADERS = 4;
 
-    /** The headers of a call of gRPC: a get. */
+    /** The header block of a gRPC Range call. */
     static final byte[] CALL = call();
 
-    /** A get's message, with gRPC's five bytes before it. */
+    /** A Range request with gRPC's 5-byte prefix. */
     static final byte[] GET = {0, 0, 0, 0, 3, 0x0a, 1, 'a'};
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
-    /** What a client says first. */
+    /** Returns the client connection preface. */
     static byte[] greeting() {
         Frames frames = new Frames();
         frames.bytes.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -32,7 +32,7 @@ final class Frames {
 
     private static byte[] call() {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
-        // From the static table (RFC 7541): POST, http; then a path, an authority and a content type as they are.
+        // HPACK (RFC 7541): POST and http from the static table, then a literal path, authority and content type.
         block.write(0x83);
         block.write(0x86);
         text(block, "/etcdserverpb.KV/Range", 0x04);
@@ -59,7 +59,7 @@ final class Frames {
         return this;
     }
 
-    /** Frames that are ready. */
+    /** Appends frames that are already encoded. */
     Frames raw(byte[] frames) {
         bytes.writeBytes(frames);
         return this;

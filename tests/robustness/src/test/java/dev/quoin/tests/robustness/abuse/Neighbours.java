@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
-/** Clients that mean well: each puts and gets, again and again, on the connection that it has. */
+/** Well-behaved clients that each repeat puts and gets on one connection. */
 final class Neighbours implements AutoCloseable {
     private static final long PAUSE_NANOS = 2_000_000;
     private static final ByteString VALUE = ByteString.copyFrom(new byte[256]);
@@ -65,7 +65,7 @@ final class Neighbours implements AutoCloseable {
         LockSupport.parkNanos(PAUSE_NANOS);
     }
 
-    /** The time within which 99 of 100 answers came from now on, in milliseconds. */
+    /** Measures for the given duration and returns the p99 latency in milliseconds. */
     double p99Millis(Duration time) {
         synchronized (lock) {
             count = 0;
@@ -78,7 +78,7 @@ final class Neighbours implements AutoCloseable {
         }
     }
 
-    /** Ends them. One that was refused anything, or lost its connection, fails here. */
+    /** Stops the clients, and throws if any of their requests failed. */
     void finish() {
         enough = true;
         running.forEach(CompletableFuture::join);

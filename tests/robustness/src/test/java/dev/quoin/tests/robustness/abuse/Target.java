@@ -11,14 +11,14 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * A port on the loopback to be misused.
+ * A loopback port to attack.
  *
- * @param peer whether members are served there, not clients
+ * @param peer true for a peer port, false for a client port
  */
 record Target(int port, boolean tls, boolean peer) {
     private static final int CONNECT_MILLIS = 5000;
 
-    /** Connections that came about, all of this process. */
+    /** The number of connections that this process has established. */
     static final LongAdder OPENED = new LongAdder();
 
     static final SSLContext ANYBODY = trustful();
@@ -42,7 +42,7 @@ record Target(int port, boolean tls, boolean peer) {
         return port + "," + tls + "," + peer;
     }
 
-    /** A connection on which nothing was said yet. */
+    /** Opens a TCP connection without sending anything. */
     Socket plain() throws IOException {
         Socket socket = new Socket();
         socket.connect(new InetSocketAddress("127.0.0.1", port), CONNECT_MILLIS);
@@ -51,9 +51,9 @@ record Target(int port, boolean tls, boolean peer) {
     }
 
     /**
-     * A connection behind its handshake, if there is one.
+     * Opens a connection and completes the TLS handshake if the port uses TLS.
      *
-     * @param protocol by its name for TLS
+     * @param protocol the ALPN protocol name
      */
     Socket open(String protocol) throws IOException {
         Socket socket = plain();

@@ -1,2 +1,2 @@
-/** A node whose ports are misused, by clients that cost it as much as they can. */
+/** Tests of a node under denial-of-service attacks. */
 package dev.quoin.tests.robustness.abuse;

@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Puts values that cannot be compressed, several at a time, until one is refused. */
+/** Puts incompressible values concurrently until a put fails. */
 final class Filler {
     private static final int IN_FLIGHT = 8;
     private static final int VALUE_BYTES = 16 << 10;
@@ -25,7 +25,7 @@ final class Filler {
         this.history = history;
     }
 
-    /** Puts so many, or fewer if one of them fails; says with what. */
+    /** Puts up to {@code count} values and returns the first error, if any. */
     Optional<Throwable> put(ApiClient client, int count) {
         Semaphore free = new Semaphore(IN_FLIGHT);
         AtomicReference<Throwable> failure = new AtomicReference<>();

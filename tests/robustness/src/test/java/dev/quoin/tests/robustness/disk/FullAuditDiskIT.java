@@ -28,12 +28,15 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A full disk for the audit log stops nobody. What is missing is counted, and said once there is room again. */
+/**
+ * Tests that a full audit log volume does not block requests. Dropped records are counted, and the count is logged when
+ * space is available again.
+ */
 class FullAuditDiskIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int DISK_MEGABYTES = 2;
     private static final int AT_ONCE = 250;
-    /** Their lines take twice the room that is left. */
+    /** Enough rounds to write twice as much as the free space. */
     private static final int ROUNDS = 48;
 
     private static final Pattern DROPPED = Pattern.compile("\\{\"ts\":\"[^\"]+\",\"dropped\":(\\d+)}");
@@ -43,7 +46,7 @@ class FullAuditDiskIT {
     Path folder;
 
     @Test
-    void stopsNoRequest() throws Exception {
+    void fullAuditVolumeDoesNotBlockRequests() throws Exception {
         Optional<SmallDisk> mounted = SmallDisk.mount(folder.resolve("disk"), DISK_MEGABYTES);
         Assumptions.assumeTrue(mounted.isPresent(), SmallDisk.NOT_ALLOWED);
         try (SmallDisk disk = mounted.get()) {
@@ -78,7 +81,7 @@ class FullAuditDiskIT {
         }
     }
 
-    /** Fails when one of them does. */
+    /** Puts the keys concurrently, and throws if any put fails. */
     private static void putAll(ApiClient client, String prefix, int count) {
         List<CompletableFuture<Message>> answers = new ArrayList<>();
         for (int i = 0; i < count; i++) {

@@ -25,11 +25,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A volume that becomes full, to the last byte, costs a member nothing but time: it says NOSPACE, serves reads and
- * deletions, starts again, and takes data again once there is room. Only root can make the volume.
+ * Tests that a member survives a completely full volume. It raises NOSPACE, serves reads and deletes, can restart, and
+ * accepts writes again when space is freed. Only root can create the volume.
  *
  * <p>{@code -Dquoin.full.rounds=2 -Dquoin.full.backends=rocksdb,lmdb,mapdb -Dquoin.full.places=both,store,log,sealed}
- * fills it twice, for each backend and in each place.
+ * fills the volume twice for each backend and layout.
  */
 class FullDiskIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -42,7 +42,7 @@ class FullDiskIT {
             List.of(System.getProperty("quoin.full.places", "both").split(","));
     private static final int DELETED = 50;
 
-    /** More than fit. */
+    /** More puts than fit on the volume. */
     private static final int PUTS = MEGABYTES * (1 << 20) / VALUE_BYTES * 2;
 
     @TempDir
@@ -55,11 +55,12 @@ class FullDiskIT {
     }
 
     /**
-     * On the small volume lies what the second word says: {@code both}, {@code store}, {@code log} or {@code sealed}.
+     * The second word selects the data on the small volume: {@code both}, {@code store}, {@code log}, or {@code sealed}
+     * for both with encryption.
      */
     @ParameterizedTest
     @MethodSource("cases")
-    void costsNothingButTime(String backendAndPlace) {
+    void recoversFromFullVolume(String backendAndPlace) {
         Optional<SmallDisk> mounted = SmallDisk.mount(folder.resolve("disk"), MEGABYTES);
         Assumptions.assumeTrue(mounted.isPresent(), SmallDisk.NOT_ALLOWED);
         try (SmallDisk disk = mounted.get()) {
@@ -78,9 +79,9 @@ class FullDiskIT {
         }
     }
 
-    /** A bound of the backend's own is no different from that of a volume. */
+    /** Reaching the backend's size limit must behave like a full volume. */
     @Test
-    void theBoundOfTheBackend() {
+    void recoversFromBackendSizeLimit() {
         NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"))
                 .flag("--backend", "lmdb")
                 .flag("--lmdb-max-size", "32MiB");
@@ -125,7 +126,9 @@ class FullDiskIT {
         }
     }
 
-    /** A log is cut as soon as the store has what is in it, so puts alone never fill its volume. */
+    /**
+     * Writes through the log. Puts cannot fill its volume, because the log is trimmed once the store has the entries.
+     */
     private void fillLog(NodeSpec spec) {
         try (Node node = spec.start();
                 ApiClient client = node.client()) {

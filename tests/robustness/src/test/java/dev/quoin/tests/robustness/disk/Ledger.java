@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a new key with each request, several at a time, and deletes them again. Knows which keys must be there and which
- * may be, because nobody told how their request ended. A value follows from its key, and cannot be compressed.
+ * Puts distinct keys concurrently and deletes them again. Tracks which keys must exist, and which may exist because
+ * their request failed. Values are incompressible and derived from the key.
  */
 final class Ledger {
     private static final int IN_FLIGHT = 8;
@@ -38,7 +38,7 @@ final class Ledger {
         this.valueBytes = valueBytes;
     }
 
-    /** Puts until one is refused, and returns with what. */
+    /** Puts keys until a put fails, and returns its error. */
     Throwable putUntilRefused(ApiClient client, int most) {
         Throwable refusal = put(client, most);
         if (refusal == null) {
@@ -47,7 +47,7 @@ final class Ledger {
         return refusal;
     }
 
-    /** Puts so many, or fewer if one fails, and returns its failure. */
+    /** Puts up to {@code count} keys and returns the first error, or null. */
     @Nullable
     Throwable put(ApiClient client, int count) {
         Semaphore free = new Semaphore(IN_FLIGHT);
@@ -74,7 +74,7 @@ final class Ledger {
         return failure.get();
     }
 
-    /** Deletes so many keys, one by one. */
+    /** Deletes {@code count} keys, one at a time. */
     void delete(ApiClient client, int count) {
         present.stream().sorted().limit(count).toList().forEach(number -> deleteOne(client, number));
     }
@@ -90,7 +90,7 @@ final class Ledger {
         open.remove(number);
     }
 
-    /** Deletes all keys, and gives up their history from time to time. */
+    /** Deletes all keys and compacts periodically. */
     void empty(ApiClient client) {
         while (!present.isEmpty()) {
             delete(client, PAGE);
@@ -124,7 +124,7 @@ final class Ledger {
                 Message.class);
     }
 
-    /** Reads everything: each key that was acknowledged has its value, and there is no other. */
+    /** Verifies that every acknowledged key has its value and that no unexpected key exists. */
     void check(ApiClient client) {
         Set<Integer> found = new HashSet<>();
         ByteString from = ByteString.copyFromUtf8("fill/");
@@ -152,7 +152,7 @@ final class Ledger {
         assertThat(open).as("keys beside those").containsAll(found);
     }
 
-    /** How many keys are there. */
+    /** Returns the number of keys that must exist. */
     int size() {
         return present.size();
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A node on a disk that may only be read does not start, says so in one line that names the place, and changes nothing.
+ * Tests that a node on a read-only volume fails to start with a one-line error that names the path, and keeps its data.
  */
 class ReadOnlyDiskIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

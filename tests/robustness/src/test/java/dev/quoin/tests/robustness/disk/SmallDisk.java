@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A file system of its own, in memory, of a given size. Only root can have one. */
+/** A tmpfs file system of a given size. Only root can mount it. */
 final class SmallDisk implements AutoCloseable {
     static final String NOT_ALLOWED = "this user may not mount a file system";
 
@@ -24,7 +24,7 @@ final class SmallDisk implements AutoCloseable {
         this.folder = folder;
     }
 
-    /** Mounts one on a folder, if this user may. */
+    /** Mounts a new file system, or returns empty if this user cannot mount one. */
     static Optional<SmallDisk> mount(Path folder, int megabytes) {
         try {
             Files.createDirectories(folder);
@@ -43,7 +43,7 @@ final class SmallDisk implements AutoCloseable {
         return folder;
     }
 
-    /** Takes so much of the space with another file. */
+    /** Uses up the given space with a filler file. */
     void take(int megabytes) {
         try (OutputStream file = Files.newOutputStream(filler())) {
             file.write(new byte[megabytes << 20]);
@@ -52,7 +52,7 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /** Takes what is left. */
+    /** Uses up all remaining space. */
     void takeAll() {
         byte[] block = new byte[4096];
         try (OutputStream file =
@@ -65,7 +65,7 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /** Removes the other file. */
+    /** Deletes the filler file. */
     void free() {
         try {
             Files.delete(filler());
@@ -74,7 +74,6 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /** From now on nothing can be written. */
     void makeReadOnly() {
         run("mount", "-o", "remount,ro", folder.toString()).expectSuccess();
     }

@@ -1,2 +1,2 @@
-/** What a node promises when its disk is full or may only be read. */
+/** Tests of a node on a full or read-only volume. */
 package dev.quoin.tests.robustness.disk;

@@ -8,10 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * A control group with a limit of memory, at whose excess the kernel kills. Only root can make one; both versions of
- * control groups will do.
- */
+/** A cgroup (v1 or v2) with a memory limit that the OOM killer enforces. Only root can create one. */
 final class ControlGroup implements AutoCloseable {
     static final String NOT_ALLOWED = "this user may not make a control group for memory";
 
@@ -26,7 +23,7 @@ final class ControlGroup implements AutoCloseable {
         this.second = second;
     }
 
-    /** Makes one, if this user may. */
+    /** Creates a cgroup, or returns empty if this user cannot create one. */
     static Optional<ControlGroup> create(int megabytes) {
         String name = "quoin-test-" + ProcessHandle.current().pid() + "-" + System.nanoTime();
         boolean second = Files.exists(ROOT.resolve("cgroup.controllers"));
@@ -45,7 +42,7 @@ final class ControlGroup implements AutoCloseable {
         }
     }
 
-    /** Writes a program that starts another one within this group. */
+    /** Writes a wrapper script that runs a program in this cgroup. */
     Path launcher(Path folder, Path program) {
         try {
             Path launcher = folder.resolve("in-group");
@@ -60,12 +57,12 @@ final class ControlGroup implements AutoCloseable {
         }
     }
 
-    /** The number of its processes that the kernel killed for want of memory. */
+    /** Returns the number of OOM kills in this cgroup. */
     long killed() {
         return number(second ? "memory.events" : "memory.oom_control", "oom_kill ");
     }
 
-    /** Memory of its processes that no file backs, in MiB. */
+    /** Returns the anonymous memory of this cgroup in MiB. */
     long anonymousMib() {
         return number("memory.stat", second ? "anon " : "rss ") >> 20;
     }
@@ -84,7 +81,7 @@ final class ControlGroup implements AutoCloseable {
 
     @Override
     public void close() {
-        // The kernel lets go of a process some time after its end.
+        // The kernel removes a process from the cgroup some time after it exits.
         while (!folder.toFile().delete() && Files.exists(folder)) {
             LockSupport.parkNanos(TICK_NANOS);
         }

@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** The load of a busy hour in a short time. Each kind of client has a connection of its own. */
+/** A heavy mixed workload in which each type of client has its own connection. */
 final class EverythingAtOnce {
     private static final int LISTERS = 3;
     private static final int WATCHERS = 100;
@@ -88,7 +88,7 @@ final class EverythingAtOnce {
                 task1 -> Thread.ofPlatform().name("load").start(task1));
     }
 
-    /** Thousands of puts without waiting for the answers, some of them large. */
+    /** Sends thousands of puts, some of them large, without waiting between them. */
     private void burst(ApiClient client, Random random) {
         List<CompletableFuture<?>> puts = new ArrayList<>();
         for (int i = 0; i < BURST; i++) {
@@ -160,7 +160,7 @@ final class EverythingAtOnce {
         }
     }
 
-    /** Watches that read no events after the first ones. */
+    /** Opens watches whose events are never consumed. */
     private List<ApiStream> watch(ApiClient client) {
         List<ApiStream> streams = new ArrayList<>();
         for (int i = 0; i < WATCHERS; i++) {
@@ -196,7 +196,7 @@ final class EverythingAtOnce {
         in.computeIfAbsent(what, first -> new LongAdder()).increment();
     }
 
-    /** Answers that are neither what was asked for nor a refusal. */
+    /** Returns counts of the errors other than RESOURCE_EXHAUSTED. */
     Map<String, LongAdder> errors() {
         return new TreeMap<>(errors);
     }

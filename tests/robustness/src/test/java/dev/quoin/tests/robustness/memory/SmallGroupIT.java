@@ -19,12 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node with 100,000 keys in a control group of 256 MB serves bursts of puts, lists of everything, watchers, leases
- * and compactions. The node refuses requests for which it has no room. The kernel does not kill it, and no key is lost.
+ * Runs a node with 100,000 keys in a 256 MB cgroup under put bursts, full lists, watches, leases and compactions. The
+ * node must reject requests that do not fit in memory, avoid the OOM killer, and lose no key. Only root can create the
+ * cgroup.
  *
- * <p>{@code -Dquoin.memory.seconds=600} runs the load for ten minutes.
- *
- * <p>{@code -Dquoin.memory.group=512} takes a group of another size, in MB. Only root can make one.
+ * <p>{@code -Dquoin.memory.seconds=600} sets the duration. {@code -Dquoin.memory.group=512} sets the limit in MB.
  */
 class SmallGroupIT {
 

@@ -13,11 +13,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** Lists as much as one answer can hold, and keeps nothing of it. */
+/** Receives a range response of any size and discards it. */
 final class WholeList {
     private WholeList() {}
 
-    /** Asks for a range; the size of the answer in bytes. */
+    /** Sends a range request and returns the response size in bytes. */
     static long bytes(Ports ports, RangeRequest request) {
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", ports.client())
                 .usePlaintext()

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A list of everything arrives whole where it is larger than the node's memory for answers. Prints what the node has in
- * memory after it was filled, at most while it is listed, and afterwards.
+ * Tests that a list arrives complete even if it exceeds the node's response memory budget. Prints the node's memory use
+ * before, during and after the list.
  *
  * <p>{@code -Dquoin.whole.keys=1000000 -Dquoin.whole.rest=30 -Dquoin.whole.answers=284MiB
- * -Dquoin.jvm.args=-XX:MaxDirectMemorySize=2g} lists a million with the usual memory for answers, and gives the node
- * half a minute of rest before it looks.
+ * -Dquoin.jvm.args=-XX:MaxDirectMemorySize=2g} lists 1 million keys with the default budget, and lets the node idle for
+ * 30 s before measuring.
  */
 class WholeListIT {
     private static final int KEYS = Integer.getInteger("quoin.whole.keys", 40_000);
@@ -33,7 +33,7 @@ class WholeListIT {
     Path folder;
 
     @Test
-    void arrivesWhole() throws InterruptedException {
+    void listLargerThanResponseBudgetArrivesComplete() throws InterruptedException {
         NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"))
                 .withBothCompilers()
                 .flag("--quota-backend-bytes", Long.toString(8L << 30))

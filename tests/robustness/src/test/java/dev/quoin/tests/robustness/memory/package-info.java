@@ -1,4 +1,4 @@
-/** What a node does with answers that are larger than its memory for them. */
+/** Tests of a node under memory limits, including responses that exceed its budget. */
 @NullMarked
 package dev.quoin.tests.robustness.memory;
 

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** Many clients with a connection each, who put keys of their own, as fast as somebody else says. */
+/** Many clients that put their own keys at a given rate, each on its own connection. */
 final class Crowd implements AutoCloseable {
 
     private static final int KEYS_EACH = 10;
@@ -46,7 +46,7 @@ final class Crowd implements AutoCloseable {
         return asked.sum();
     }
 
-    /** The revision of the last put of each key that was acknowledged. */
+    /** Returns the revision of the last acknowledged put of each key. */
     Map<ByteString, Long> acknowledged() {
         return acknowledged;
     }
@@ -56,9 +56,9 @@ final class Crowd implements AutoCloseable {
     }
 
     /**
-     * Asks so often a second, all in turn, for a time.
+     * Sends puts at a fixed rate for a duration, using the clients round-robin.
      *
-     * @param mostOpen a client with so many unanswered questions asks no more of them
+     * @param mostOpen the maximum number of in-flight requests per client; further requests are skipped
      */
     void ask(double perSecond, int mostOpen, Duration time) {
         long start = System.nanoTime();
@@ -72,7 +72,7 @@ final class Crowd implements AutoCloseable {
         }
     }
 
-    /** Waits until everything that was asked is answered. */
+    /** Waits until no request is in flight. */
     void awaitAnswers() {
         while (open.stream().anyMatch(client -> client.get() > 0)) {
             LockSupport.parkNanos(TICK_NANOS);

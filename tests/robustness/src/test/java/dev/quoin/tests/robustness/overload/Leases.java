@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Leases with a key each, renewed as often as clients renew theirs. */
+/** A set of leases with one key each, which the test renews under load. */
 final class Leases {
 
     private static final int COUNT = 100;
@@ -42,7 +42,7 @@ final class Leases {
                 Message.class);
     }
 
-    /** Renews all of them, once, without waiting in between, as clients do; the ids of those that are gone. */
+    /** Renews all leases with pipelined requests, as real clients do, and returns the IDs of expired leases. */
     List<Long> renew() {
         List<Long> lost = new ArrayList<>();
         try (ApiStream stream = client.open(EtcdMethods.LEASE_KEEP_ALIVE)) {
@@ -59,7 +59,7 @@ final class Leases {
         return lost;
     }
 
-    /** The ids of those without their key. */
+    /** Returns the IDs of leases that have lost their key. */
     List<Long> withoutKey() {
         return LongStream.rangeClosed(1, COUNT)
                 .filter(id -> client.call(

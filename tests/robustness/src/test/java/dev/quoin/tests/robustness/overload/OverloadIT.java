@@ -27,16 +27,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A thousand clients ask for four times what a node can serve. It answers all of them, keeps every lease and every
- * acknowledged put, also through a kill, and its memory stays bounded. On a quiet machine,
- * {@code -Dquoin.overload.seconds=60 -Dquoin.overload.bar=0.8} also asks that it serves four fifths of what it serves
- * at best, and that health is answered within a second.
+ * Sends four times a node's capacity from 1,000 clients. The node must respond to every request, keep every lease, keep
+ * every acknowledged put even after a kill, and use bounded memory.
+ *
+ * <p>On an idle machine, {@code -Dquoin.overload.seconds=60 -Dquoin.overload.bar=0.8} also requires 80% of peak
+ * throughput and health checks within 1 s.
  */
 class OverloadIT {
 
     private static final int CLIENTS = 1000;
     private static final int TIMES = 4;
-    /** With one question each under way, the clients get what the node can serve, and wait for little. */
+    /** With one request in flight per client, the node reaches peak throughput with little queueing. */
     private static final int POLITE = 1;
 
     private static final int IMPATIENT = 64;
@@ -44,7 +45,7 @@ class OverloadIT {
     private static final double BAR = Double.parseDouble(System.getProperty("quoin.overload.bar", "0"));
     private static final long RESIDENT_MIB = Long.getLong("quoin.overload.resident", 1024);
 
-    /** Far more than any node here serves: what the clients can be made to ask, with one question each under way. */
+    /** A request rate far above the node's capacity, so that only the in-flight limit restricts the clients. */
     private static final double PLENTY = 200_000;
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -54,14 +55,14 @@ class OverloadIT {
     Path folder;
 
     @Test
-    void keepsItsPromisesWhenAskedForTooMuch() {
+    void keepsLeasesAndWritesUnderOverload() {
         NodeSpec spec =
                 NodeSpec.of(ServerProgram.underTest(), folder.resolve("data")).withBothCompilers();
         Map<ByteString, Long> acknowledged = new HashMap<>();
         try (Node node = spec.start();
                 ApiClient client = ApiClient.apart(node.ports(), PATIENCE);
                 Crowd crowd = new Crowd(node.ports(), CLIENTS, PATIENCE)) {
-            // A young node serves far less than the same one does a little later.
+            // Warm up first, because a node is much slower right after it starts.
             rate(crowd, PLENTY, POLITE, TIME.dividedBy(3));
             double best = rate(crowd, PLENTY, POLITE, TIME.dividedBy(3));
             Leases leases = new Leases(client);
@@ -89,7 +90,7 @@ class OverloadIT {
         }
     }
 
-    /** What is served a second while so much is asked. */
+    /** Offers load at the given rate and returns the successful puts per second. */
     private static double rate(Crowd crowd, double perSecond, int mostOpen, Duration time) {
         long before = crowd.answered();
         crowd.ask(perSecond, mostOpen, time);
@@ -127,7 +128,7 @@ class OverloadIT {
                 new ProcessMemory(node).peakMib());
     }
 
-    /** Asks for health and renews leases all the while. An error ends it, and with it the test. */
+    /** Checks health and renews leases continuously. Any error fails the test. */
     private static final class Watchman {
         private final ApiClient client;
         private final Leases leases;

@@ -1,2 +1,2 @@
-/** A node that is asked for more than it can do. */
+/** Tests of an overloaded node. */
 package dev.quoin.tests.robustness.overload;

@@ -30,12 +30,12 @@ import dev.quoin.tests.harness.ApiClient;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 
-/** A little of everything that a store can hold: written once by each release, and looked for by all later ones. */
+/** Sample data of every kind that a store can hold. Each release writes it once, and all later releases verify it. */
 final class Content {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final int PUTS = 60;
     private static final int KEYS = 20;
-    /** Large enough for engines that keep large values apart. */
+    /** Large enough for engines that store large values separately. */
     private static final int BIG = 20_000;
 
     private static final long COMPACTED = 20;
@@ -44,7 +44,7 @@ final class Content {
 
     private Content() {}
 
-    /** Writes all of it; users are on afterwards, and the last change is an alarm that forbids puts. */
+    /** Writes the sample data, enables authentication, and finally raises a NOSPACE alarm. */
     static void write(ApiClient client) {
         writeKeys(client);
         ask(
@@ -109,14 +109,14 @@ final class Content {
         ask(client, EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
     }
 
-    /** The hash over all keys, versions and leases up to the last revision. */
+    /** Returns the KV hash at the latest revision, together with that revision and the compact revision. */
     static String hash(ApiClient client) {
         HashKVResponse hash = as(client, "root")
                 .call(EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance(), HashKVResponse.class);
         return hash.getHashRevision() + " " + Integer.toUnsignedLong(hash.getHash()) + " " + hash.getCompactRevision();
     }
 
-    /** All of it is there, and can be changed. */
+    /** Verifies that all sample data is present and that the store accepts writes. */
     static void verify(ApiClient client) {
         ApiClient alice = as(client, "alice");
         assertThat(value(alice, "k1", 0)).isEqualTo("v41");

@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Has a release write its data, and packs it up: each backend in clear and encrypted, a member of three, a backup in
- * both forms, and a recording.
+ * Creates a release's test fixtures: a plain and an encrypted data directory for each backend, one member of a
+ * three-member cluster, a plain and an encrypted backup, and a recording.
  */
 final class Keeper {
     static final String KEYS = "keys";
     static final String ENCRYPTED = "-encrypted";
-    /** One of three. */
+    /** The name of the archived member of the three-member cluster. */
     static final String MEMBER = "m0";
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -32,7 +32,7 @@ final class Keeper {
     private final Path work;
     private final Path archives;
 
-    /** @param archives the folder where what is packed stays */
+    /** @param archives the directory in which to store the fixtures */
     Keeper(Path distribution, Path work, Path archives) {
         this.distribution = distribution;
         this.work = work;
@@ -125,7 +125,7 @@ final class Keeper {
         return distribution.resolve("bin").resolve(name).toString();
     }
 
-    /** What a later version has to find. */
+    /** Records the hash that later versions must reproduce. */
     private void note(String name, ApiClient client) throws IOException {
         Files.writeString(archives.resolve(name + ".hash"), Content.hash(client) + "\n");
     }

@@ -19,8 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Everything that a released version has written opens whole. {@code -Dquoin.released.keep=NAME} first has the
- * distribution of {@code -Dquoin.former=FOLDER} write its data, to be kept under that name.
+ * Tests that all data written by released versions can still be read.
+ *
+ * <p>{@code -Dquoin.released.keep=NAME} first creates fixtures under that name, using the distribution in
+ * {@code -Dquoin.former=FOLDER}.
  */
 class ReleasedDataIT {
     private static final Path RELEASES = Path.of("src/test/resources/released").toAbsolutePath();
@@ -91,7 +93,7 @@ class ReleasedDataIT {
     private NodeSpec spec(Path release, Path data, String name) {
         NodeSpec spec = NodeSpec.of(today, data).without("--initial-cluster");
         if (name.equals(Keeper.MEMBER)) {
-            // The others of its cluster are not there.
+            // The other members of its cluster are not running.
             return spec.flag("--name", name).flag("--force-new-cluster", "true");
         }
         spec.flag("--backend", name.replace(Keeper.ENCRYPTED, ""));

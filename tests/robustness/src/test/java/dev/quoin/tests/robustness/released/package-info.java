@@ -1,2 +1,2 @@
-/** Data that released versions have written, kept for good: whatever comes later opens it. */
+/** Tests that every later version can read the data of released versions. */
 package dev.quoin.tests.robustness.released;

@@ -40,9 +40,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every method of the API leaves a line that says who asked for what, and no secret. */
+/** Tests that every API method writes an audit record with the caller and the request, and without secrets. */
 class AuditLogIT {
-    /** Streams that never end by themselves end by this. */
+    /** The deadline that ends streams that would otherwise run forever. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     @TempDir
@@ -81,7 +81,7 @@ class AuditLogIT {
         }
     }
 
-    /** Says what came of it; any answer will do. */
+    /** Calls a method and returns its response or error status. The test accepts either. */
     private static Object call(ApiClient client, EtcdMethods method, Message request) {
         try {
             return switch (method.kind()) {
@@ -106,7 +106,7 @@ class AuditLogIT {
     }
 
     @Test
-    void whoIsRefusedIsInItWhateverThePolicySays() throws IOException {
+    void logsDeniedRequestsRegardlessOfPolicy() throws IOException {
         Path log = folder.resolve("audit.log");
         Path policy = Files.writeString(folder.resolve("policy.yaml"), "rules:\n- methods: [Put]\n  users: [root]\n");
         NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"))

@@ -6,10 +6,7 @@ import com.google.protobuf.Message;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request with something in every field, whatever its method is. Where a secret or a value belongs stands
- * {@link #SECRET}.
- */
+/** Builds a request of any type with every field set. Passwords and values are set to {@link #SECRET}. */
 final class SampleRequest {
     static final String SECRET = "SECRET";
 

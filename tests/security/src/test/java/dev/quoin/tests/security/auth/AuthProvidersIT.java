@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each way to say who one is, with each kind of client, through the built distribution: {@code alice} has a role,
- * {@code bob} has none, and {@code mallory} is no user. Prints one table.
+ * Tests each authentication method with each type of client against the built distribution, and prints a table.
+ * {@code alice} has a role, {@code bob} has none, and {@code mallory} does not exist.
  */
 class AuthProvidersIT {
     private static final String SERVED = Putters.SERVED;
@@ -68,9 +68,9 @@ class AuthProvidersIT {
         return "badge." + user + "." + (Instant.now().getEpochSecond() + (expired ? -3600 : 3600));
     }
 
-    /** With simple tokens, on a port that requires certificates. */
+    /** Uses simple tokens on a port that requires client certificates. */
     @Test
-    void overTls() throws Exception {
+    void authenticatesOverTls() throws Exception {
         authority.certificate("node").hosts("127.0.0.1").issue().write(folder, "node");
         Jwt issuer = new Jwt();
         NodeSpec spec = spec("tls", issuer).flag("--auth", "tls,oidc,badge");
@@ -93,7 +93,7 @@ class AuthProvidersIT {
             Login expired =
                     Login.certificate(authority.certificate("alice").expired().issue());
             check(putters, "certificate", "alice, expired", expired, "no connection", "no connection", "");
-            // Who the certificate is for does not matter to those with a token.
+            // A token takes precedence over the user in the certificate.
             IssuedCertificate other = authority.certificate("bob").issue();
             check(putters, "password", "alice", Login.password("alice", "a").over(other), SERVED);
             check(putters, "password", "bob", Login.password("bob", "b").over(other), DENIED);
@@ -128,9 +128,9 @@ class AuthProvidersIT {
         assertThat(wrong).isEmpty();
     }
 
-    /** With signed tokens, in clear text. */
+    /** Uses signed tokens without TLS. */
     @Test
-    void inClearText() throws Exception {
+    void authenticatesWithoutTls() throws Exception {
         byte[] secret = "a secret of at least thirty-two bytes".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
         Path key = Files.write(folder.resolve("secret"), secret);
         Jwt issuer = new Jwt();

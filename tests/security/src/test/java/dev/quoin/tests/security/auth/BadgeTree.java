@@ -15,16 +15,15 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * A distribution with somebody else's authentication provider in its {@code plugins}: compiled by the JDK against the
- * published api jar and nothing else. Tokens of the provider {@code badge} read {@code badge.USER.SECOND}, and hold
- * until that second.
+ * A distribution with a third-party authentication plugin, compiled against only the published API jar. The
+ * {@code badge} provider accepts tokens of the form {@code badge.USER.SECOND}, which expire at that epoch second.
  */
 final class BadgeTree {
     private static final String SERVICE = "META-INF/services/dev.quoin.api.auth.AuthProvider";
 
     private BadgeTree() {}
 
-    /** Links the built distribution into a folder, and drops the plugin in. */
+    /** Links the built distribution into a directory and installs the plugin. */
     static ServerProgram in(Path folder) throws IOException {
         Path built = ServerProgram.underTest().executable().getParent().getParent();
         Path home = Files.createDirectories(folder);
@@ -88,7 +87,7 @@ final class BadgeTree {
         }
     }
 
-    /** Removes the links before JUnit removes the folder, and remarks on each. */
+    /** Deletes the symbolic links, which JUnit would warn about during cleanup. */
     static void unlink(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path link : files.filter(Files::isSymbolicLink).toList()) {

@@ -13,7 +13,7 @@ import java.util.Base64;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** JSON Web Tokens as their issuers make them, put together by hand. */
+/** Builds JSON Web Tokens without a JWT library. */
 final class Jwt {
     static final String ISSUER = "https://issuer.example";
     static final String AUDIENCE = "quoin";
@@ -21,21 +21,21 @@ final class Jwt {
 
     private final KeyPair keys;
 
-    /** An issuer with a key of its own. */
+    /** Creates an issuer with a new RSA key pair. */
     Jwt() throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);
         keys = generator.generateKeyPair();
     }
 
-    /** The issuer's public key as it publishes it. */
+    /** Returns the issuer's public key as a JWK set. */
     String published() {
         RSAPublicKey key = (RSAPublicKey) keys.getPublic();
         return "{\"keys\":[{\"kty\":\"RSA\",\"kid\":\"one\",\"n\":\"" + number(key.getModulus()) + "\",\"e\":\""
                 + number(key.getPublicExponent()) + "\"}]}";
     }
 
-    /** A token of the issuer's. */
+    /** Returns a token signed by this issuer. */
     String issued(String user, boolean expired) throws GeneralSecurityException {
         String signed = text("{\"alg\":\"RS256\",\"kid\":\"one\"}") + "."
                 + text("{\"iss\":\"" + ISSUER + "\",\"aud\":\"" + AUDIENCE + "\",\"sub\":\"" + user + "\",\"exp\":"
@@ -46,7 +46,7 @@ final class Jwt {
         return signed + "." + bytes(signer.sign());
     }
 
-    /** A token like those that members sign with a shared secret. */
+    /** Returns a token like those that members sign with a shared secret. */
     static String ours(byte[] secret, String user, boolean expired) throws GeneralSecurityException {
         String signed = text("{\"alg\":\"HS256\",\"typ\":\"JWT\"}") + "."
                 + text("{\"username\":\"" + user + "\",\"revision\":1000,\"exp\":" + end(expired) + "}");

@@ -3,11 +3,11 @@ package dev.quoin.tests.security.auth;
 import dev.quoin.testkit.auth.IssuedCertificate;
 
 /**
- * What a client shows. What it does not show is null.
+ * A client's credentials. Unused components are null.
  *
- * @param password of the user, asked for at a login
- * @param token as its user got it
- * @param certificate of the connection
+ * @param password the user's password
+ * @param token a token that was issued earlier
+ * @param certificate the TLS client certificate
  */
 record Login(String user, String password, String token, IssuedCertificate certificate) {
     static Login password(String user, String password) {
@@ -22,7 +22,7 @@ record Login(String user, String password, String token, IssuedCertificate certi
         return new Login(null, null, null, certificate);
     }
 
-    /** The same over a connection with a certificate. */
+    /** Returns these credentials with a client certificate. */
     Login over(IssuedCertificate shown) {
         return new Login(user, password, token, shown);
     }

@@ -29,9 +29,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts one key by each kind of client, and tells what came of it in a few words.
+ * Puts a key with each type of client and returns a short description of the result.
  *
- * @param authority of all certificates; null for a node in clear text
+ * @param authority the CA of all certificates, or null for a node without TLS
  */
 record Putters(Ports ports, Authority authority, Path folder, Path launcher) {
     static final String KEY = "k";
@@ -118,7 +118,7 @@ record Putters(Ports ports, Authority authority, Path folder, Path launcher) {
         List<String> words =
                 new ArrayList<>(List.of(launcher.resolveSibling("quoinctl").toString()));
         words.add("--endpoints=" + (authority == null ? "http" : "https") + "://" + ports.clientEndpoint());
-        // A login counts as dialling, and a young process on a busy machine takes seconds for it.
+        // The dial timeout includes the login, which can take seconds in a new process on a busy machine.
         words.addAll(List.of("--dial-timeout=20s", "--command-timeout=20s"));
         if (login.certificate() != null) {
             login.certificate().write(folder, "shown");

@@ -20,7 +20,8 @@ import io.grpc.Metadata;
 import java.time.Duration;
 
 /**
- * The users of a node: root, alice with a role for one key, and bob and carol without. Their passwords are r, a, b, c.
+ * The test users: root, alice with a role for one key, and bob and carol without roles. Each password is the first
+ * letter of the name.
  */
 record Users(Ports ports, Authority authority) {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -86,7 +87,7 @@ record Users(Ports ports, Authority authority) {
         }
     }
 
-    /** A token of carol's that ended when she got another password. */
+    /** Returns a token of carol's that was invalidated by a password change. */
     String endedToken() {
         String ended = token("carol", "c");
         Metadata root = new Metadata();

@@ -1,2 +1,2 @@
-/** Every way to say who one is, with every kind of client. */
+/** Tests of every authentication method with every type of client. */
 package dev.quoin.tests.security.auth;

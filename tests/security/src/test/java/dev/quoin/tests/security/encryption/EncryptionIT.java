@@ -23,10 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Switches encryption on, gives it another key, and switches it off, on a member with data. The data stays the same,
- * and no file shows any of it meanwhile.
+ * Enables encryption, rotates the key and disables encryption on a member with data. The data must not change, and no
+ * file may contain plaintext while encryption is enabled.
  *
- * <p>{@code -Dquoin.encryption.puts=20000 -Dquoin.encryption.backends=rocksdb,lmdb,mapdb} takes more data and each
+ * <p>{@code -Dquoin.encryption.puts=20000 -Dquoin.encryption.backends=rocksdb,lmdb,mapdb} uses more data and every
  * backend.
  */
 class EncryptionIT {
@@ -48,7 +48,7 @@ class EncryptionIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
-    void dataStaysTheSameAndUnseenThroughOnRotationAndOff(String backend) throws IOException {
+    void preservesAndHidesDataAcrossEncryptionChanges(String backend) throws IOException {
         assumeTrue(BACKENDS.contains(backend), "not chosen: add " + backend + " to -Dquoin.encryption.backends=");
         NodeSpec spec = spec(backend);
         Path data = spec.dataDir();
@@ -66,7 +66,7 @@ class EncryptionIT {
         assertThat(Marked.findings(data)).as("in clear again").isNotEmpty();
     }
 
-    /** Lives once, and ends in order, so that the store has everything. Returns the hash at its end. */
+    /** Starts the node, writes keys and stops it cleanly, so that the store has all writes. Returns the final hash. */
     private String live(NodeSpec spec, @Nullable String expected) {
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
@@ -81,7 +81,7 @@ class EncryptionIT {
     }
 
     @Test
-    void aStartWithoutTheRightKeySaysWhatIsMissing() throws IOException {
+    void startupReportsMissingKey() throws IOException {
         NodeSpec spec = spec("rocksdb");
         Path keys = Marked.keys(folder.resolve("keys"), "k1");
         live(spec.flag("--encryption-key-file", keys.toString()), null);

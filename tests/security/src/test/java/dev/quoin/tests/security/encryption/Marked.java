@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Keys and values with a mark that raw files can be searched for, and what else these tests share. */
+/** Helpers that write keys and values with a marker and search raw files for it. */
 final class Marked {
     private static final String KEY = "marked-key/";
     private static final String VALUE = "marked-value/";
@@ -47,14 +47,14 @@ final class Marked {
         }
     }
 
-    /** The hash of all keys and their history, and the revision up to which it goes. */
+    /** Returns the KV hash and the revision that it covers. */
     static String hash(ApiClient client) {
         HashKVResponse hash =
                 client.call(EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance(), HashKVResponse.class);
         return Integer.toUnsignedString(hash.getHash()) + " at " + hash.getHashRevision();
     }
 
-    /** The files below a folder in which a marked key or value can be read. */
+    /** Returns the files under a directory that contain a marker in plaintext. */
     static List<Path> findings(Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(Files::isRegularFile).filter(Marked::isIn).toList();
@@ -68,14 +68,14 @@ final class Marked {
             String content = new String(Files.readAllBytes(file), ISO_8859_1);
             return content.contains(KEY) || content.contains(VALUE);
         } catch (NoSuchFileException e) {
-            // The member removed it meanwhile.
+            // The member deleted the file in the meantime.
             return false;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Writes a file of keys, the first one the current. */
+    /** Writes an encryption key file. The first key is the current one. */
     static Path keys(Path file, String... names) throws IOException {
         StringBuilder lines = new StringBuilder();
         for (String name : names) {

@@ -16,9 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a member while it takes another key, or while its encryption is switched on or off. The next start has all of
- * its data. {@code -Dquoin.rotation.rounds=50} does it 50 times, {@code -Dquoin.rotation.seed=…} repeats a run's
- * choices.
+ * Kills a member while it rotates its key or enables or disables encryption. It must have all its data after a restart.
+ *
+ * <p>{@code -Dquoin.rotation.rounds=50} sets the number of rounds. {@code -Dquoin.rotation.seed=…} repeats a run's
+ * random choices.
  */
 class RotationKillIT {
     private static final int ROUNDS = Integer.getInteger("quoin.rotation.rounds", 3);
@@ -33,7 +34,7 @@ class RotationKillIT {
     Path folder;
 
     @Test
-    void killedAtAnyMomentOfAChangeItHasAllData() throws IOException {
+    void killDuringKeyChangeLosesNoData() throws IOException {
         assumeTrue(program.isQuoin(), "etcd has no encryption");
         System.out.println("kills during changes of keys: " + ROUNDS + ", -Dquoin.rotation.seed=" + SEED);
         Path keys = Marked.keys(folder.resolve("keys"), "k0");
@@ -47,7 +48,7 @@ class RotationKillIT {
                         .flag("--encryption-key-file", keys.toString());
                 hashes[at] = live(members[at], null, PUTS);
             }
-            // Every third change of a member switches encryption off, and the next one on again.
+            // Every third change of a member disables encryption, and the next one enables it again.
             boolean on = round / BACKENDS.length % 3 != 2;
             members[at].flag("--encryption", Boolean.toString(on));
             Marked.keys(keys, "k" + round, "k" + (round - 1), "k" + (round - 2), "k" + (round - 3));

@@ -9,8 +9,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * Shows one certificate whatever the other side says it wants. Java's own way is to show none that a server would
- * refuse.
+ * Always presents the same certificate. Java's default key manager withholds certificates that the server would reject.
  */
 final class FixedCertificate extends X509ExtendedKeyManager {
     private static final String ALIAS = "own";

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three members whose certificates have keys of different kinds, on both ports, and clients with certificates of every
- * kind that Go takes.
+ * Tests three members with different certificate key types on both ports, and clients with every key type that Go
+ * supports.
  */
 class KeyKindsIT {
     private static final List<String> KINDS = List.of("P-256", "P-521", "Ed25519");
@@ -92,7 +92,7 @@ class KeyKindsIT {
     }
 
     @Test
-    void clientsWithCertificatesOfEveryKindAreServedByEveryMember() throws Exception {
+    void everyMemberAcceptsEveryClientKeyType() throws Exception {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         Map<String, String> refused = new LinkedHashMap<>();
         for (String kind : List.of("P-256", "P-384", "P-521", "Ed25519", "RSA")) {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two members that know each other by names. Each name has two addresses, of which only the second answers; that
- * address has several names, of which the certificates cover none but the last two.
+ * Tests two members that address each other by host name. Each name has two addresses, and only the second accepts
+ * connections. That address has several names, and the certificates cover only the last two.
  */
 class MemberNamesIT {
     private static final Duration START = Duration.ofMinutes(2);
@@ -27,7 +27,7 @@ class MemberNamesIT {
     Path folder;
 
     @Test
-    void theyFormACluster() throws Exception {
+    void membersConnectByHostName() throws Exception {
         Authority authority = Authority.named("ca");
         Files.writeString(folder.resolve("ca.crt"), authority.pem());
         authority.certificate("member").hosts("*.cluster.test").issue().write(folder, "member");

@@ -28,10 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three members that require certificates on both ports: who is let in, who is not and why, and certificates that
- * change under load.
+ * Tests three members that require certificates on both ports: which connections they accept, which reasons they log
+ * for rejections, and certificate rotation under load.
  *
- * <p>{@code -Dquoin.tls.writers=100} renews them while so many clients write.
+ * <p>{@code -Dquoin.tls.writers=100} sets the number of writers during the rotation.
  */
 class SecureClusterIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -68,7 +68,7 @@ class SecureClusterIT {
     }
 
     @Test
-    void clientsAreLetInByTheRightCertificateAlone() throws Exception {
+    void acceptsOnlyValidClientCertificates() throws Exception {
         put(SecureMembers.client(authority));
         Map<String, IssuedCertificate> wrong = new LinkedHashMap<>();
         wrong.put("tls: client didn't provide a certificate", null);
@@ -115,7 +115,7 @@ class SecureClusterIT {
     }
 
     @Test
-    void membersAreLetInByTheRightCertificateAlone() {
+    void acceptsOnlyValidPeerCertificates() {
         int port = members.node(0).ports().peer();
         awaitAccepted(port);
         Map<String, IssuedCertificate> wrong = new LinkedHashMap<>();
@@ -156,7 +156,7 @@ class SecureClusterIT {
     }
 
     @Test
-    void renewedCertificatesAndAnotherAuthorityAreTakenWhileClientsWrite() {
+    void rotatesCertificatesAndCaUnderLoad() {
         Authority next = Authority.named("next");
         try (SecureWriters writers =
                 new SecureWriters(members, Handshake.grpc(SecureMembers.client(authority), authority, next))) {
@@ -192,7 +192,7 @@ class SecureClusterIT {
         }
     }
 
-    /** A member cuts handshakes off that take long, which on a busy machine good ones do too. */
+    /** Retries until the handshake is accepted, because a valid handshake can time out on a busy machine. */
     private void awaitAccepted(int port) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         boolean accepted = false;
@@ -202,7 +202,7 @@ class SecureClusterIT {
         assertThat(accepted).as("a member with the right certificate is let in").isTrue();
     }
 
-    /** A handshake that is cut off for its time leaves no reason in the log, so a member may have to come again. */
+    /** Retries until the reason is logged, because a handshake that times out does not log it. */
     private void awaitRefusedMember(int port, String reason, IssuedCertificate shown) {
         awaitRefusal(
                 "refused a peer",
@@ -212,7 +212,7 @@ class SecureClusterIT {
                         .isFalse());
     }
 
-    /** The node logs one refusal in a second, so a client may have to come again before its reason is told. */
+    /** Retries until the reason is logged, because the node logs at most one rejection per second. */
     private void awaitRefusedClient(String reason, IssuedCertificate shown) {
         awaitRefusal(
                 "rejected connection on client endpoint",

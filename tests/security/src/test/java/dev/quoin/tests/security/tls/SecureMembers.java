@@ -74,17 +74,17 @@ final class SecureMembers implements AutoCloseable {
         return folder.resolve(name).toString();
     }
 
-    /** What a member shows: for the address of all, for servers and clients. */
+    /** Issues a member certificate for 127.0.0.1, valid for server and client authentication. */
     static IssuedCertificate member(Authority authority) {
         return authority.certificate(PEER_NAME).hosts("127.0.0.1").issue();
     }
 
-    /** What a client shows that is let in. */
+    /** Issues a client certificate that the members accept. */
     static IssuedCertificate client(Authority authority) {
         return authority.certificate("root").hosts(CLIENT_HOST).forClients().issue();
     }
 
-    /** Puts a file in place of another in one step, or in place of none. */
+    /** Creates or replaces a file atomically. */
     void write(String name, byte[] content) {
         try {
             Path fresh = Files.write(folder.resolve(name + ".new"), content);
@@ -108,7 +108,7 @@ final class SecureMembers implements AutoCloseable {
         return nodes;
     }
 
-    /** Waits until every member has taken new files so many times, on each of its two sides. */
+    /** Waits until every member has loaded this version of the certificates on its client and peer listeners. */
     void awaitTaken(int version) {
         for (Node node : nodes) {
             for (String side : List.of("client", "peer")) {

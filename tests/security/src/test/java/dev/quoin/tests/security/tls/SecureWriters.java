@@ -14,7 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Clients that put, each to one member. Half of them keep their connection, half take a new one for each put. */
+/** Clients that each put to one member. Half of them reuse a connection, and half reconnect for every put. */
 final class SecureWriters implements AutoCloseable {
     private static final int COUNT = Integer.getInteger("quoin.tls.writers", 10);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -65,14 +65,14 @@ final class SecureWriters implements AutoCloseable {
         }
     }
 
-    /** From now on new connections show another certificate. */
+    /** Uses another certificate for new connections. */
     void show(SslContext next) {
         tls = next;
     }
 
     /**
-     * Waits until each writer has put more, or one has failed. The put under way may have begun before; the one after
-     * it has not.
+     * Waits until a writer fails or every writer completes two more puts. The second put is certain to have started
+     * after this call.
      */
     synchronized void awaitMore() {
         List<Long> enough = done.stream().map(count -> count.get() + 2).toList();
@@ -105,7 +105,7 @@ final class SecureWriters implements AutoCloseable {
         notifyAll();
     }
 
-    /** What went wrong, for each writer. */
+    /** Returns the error of each failed writer. */
     List<String> failures() {
         return List.copyOf(failures);
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that dials others whose certificates are no good logs which of them has what fault. */
+/** Tests that a member logs the URL and the reason when it connects to a peer with an invalid certificate. */
 class WrongMembersIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -40,7 +40,7 @@ class WrongMembersIT {
         }
     }
 
-    /** Listens like a member with this certificate, and says nothing. */
+    /** Starts a fake peer that presents the certificate and sends no data. Returns its URL. */
     private String listen(IssuedCertificate shown, Authority trusted) {
         try {
             SSLServerSocket socket = (SSLServerSocket) Handshake.context(shown, trusted)
@@ -61,13 +61,13 @@ class WrongMembersIT {
                 connection.startHandshake();
                 connection.getInputStream().readAllBytes();
             } catch (IOException e) {
-                // Refused, as expected, or closed.
+                // The handshake was rejected as expected, or the socket was closed.
             }
         }
     }
 
     @Test
-    void theLogSaysWhatIsWrongWithEach() throws Exception {
+    void logsCertificateErrorOfEachPeer() throws Exception {
         Map<String, String> wrong = new LinkedHashMap<>();
         wrong.put(
                 listen(authority.certificate("m").hosts("192.0.2.1").issue(), authority),

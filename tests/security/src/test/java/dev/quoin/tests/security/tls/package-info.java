@@ -1,2 +1,2 @@
-/** TLS on all ports: who is let in, and certificates that change. */
+/** Tests of TLS on all ports: certificate validation and rotation. */
 package dev.quoin.tests.security.tls;
