@@ -32,7 +32,7 @@ final class Ballast {
         }
         free.acquireUninterruptibly(IN_FLIGHT);
         if (failure.get() != null) {
-            throw new AssertionError("ballast was not taken", failure.get());
+            throw new AssertionError("failed to write the bulk data", failure.get());
         }
     }
 

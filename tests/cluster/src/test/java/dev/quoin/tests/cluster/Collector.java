@@ -72,7 +72,7 @@ final class Collector implements AutoCloseable {
         }
         BackgroundCommand process =
                 new Command(List.of(program.toString(), "--config", config.toString())).background();
-        process.errors().awaitLine(line -> line.contains("Everything is ready"), START, "the line that says so");
+        process.errors().awaitLine(line -> line.contains("Everything is ready"), START, "the collector's ready message");
         return new Collector(process, port);
     }
 

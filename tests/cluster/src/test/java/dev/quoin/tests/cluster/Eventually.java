@@ -36,7 +36,7 @@ final class Eventually {
                 return answer.get();
             }
             if (System.nanoTime() > deadline) {
-                throw new AssertionError("it did not come within " + patience + ": " + what);
+                throw new AssertionError("timed out after " + patience + " waiting for: " + what);
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }

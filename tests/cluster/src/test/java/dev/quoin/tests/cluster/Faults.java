@@ -61,7 +61,7 @@ final class Faults {
         load.awaitPuts(PUTS);
         if (members.term() > termBefore) {
             load.excuse(what, since);
-            System.out.println("an election that nobody had asked for:\n" + elections());
+            System.out.println("unplanned election:\n" + elections());
         }
     }
 

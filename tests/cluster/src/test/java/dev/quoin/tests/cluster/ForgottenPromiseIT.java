@@ -41,7 +41,7 @@ class ForgottenPromiseIT {
     void rejectsWipedMemberThatJoins() {
         try (Members all = members) {
             absent.launch();
-            Eventually.until("it listens", () -> logs(absent, "started remote peer"));
+            Eventually.until("the lagging member starts its peer transport", () -> logs(absent, "started remote peer"));
             forgetful.spec().flag("--initial-cluster-state", "existing");
             forgetful.launch();
             isRefused();
@@ -54,7 +54,7 @@ class ForgottenPromiseIT {
     void rejectsWipedMemberThatStartsFirst() {
         try (Members all = members) {
             forgetful.launch();
-            Eventually.until("it takes part", () -> logs(forgetful, "started remote peer"));
+            Eventually.until("the wiped member starts its peer transport", () -> logs(forgetful, "started remote peer"));
             absent.launch();
             isRefused();
             keepsThePut(all);

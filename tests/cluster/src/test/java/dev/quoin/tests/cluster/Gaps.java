@@ -96,7 +96,7 @@ final class Gaps {
             long left = LONGEST.toNanos() - (System.nanoTime() - takenAt);
             if (left <= 0) {
                 throw new AssertionError(
-                        what + " did not go on within " + LONGEST + " of: " + last.cause + "; " + failures);
+                        what + " did not resume within " + LONGEST + " of: " + last.cause + "; " + failures);
             }
             pause(left);
             last = gaps.getLast();
@@ -110,7 +110,7 @@ final class Gaps {
         assertThat(failures.stream()
                         .filter(failure -> gaps.stream().noneMatch(gap -> gap.touches(failure)))
                         .toList())
-                .as(what + " that failed although nothing was the matter")
+                .as(what + " that failed outside an election gap")
                 .isEmpty();
     }
 

@@ -21,7 +21,7 @@ class JoinAgainIT {
             joining.gate().cut();
             joining.launch();
             Eventually.until(
-                    "it has found out who it is",
+                    "the joining member has its ID",
                     () -> joining.node().log().soFar().stream().anyMatch(line -> line.contains("started remote peer")));
             joining.kill();
             joining.gate().heal();
@@ -39,7 +39,7 @@ class JoinAgainIT {
             members.others(joining).forEach(member -> member.gate().cut());
             joining.spec().flag("--grpc-peer-call-timeout", "200ms");
             joining.launch();
-            Eventually.until("nobody has answered in time", () -> unanswered(joining) > SIZE);
+            Eventually.until("requests to all peers time out", () -> unanswered(joining) > SIZE);
             members.others(joining).forEach(member -> member.gate().heal());
             joining.awaitReady();
             members.requireEqualHashes(members.get(0).revision());

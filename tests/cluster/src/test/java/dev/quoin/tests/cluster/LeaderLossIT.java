@@ -48,7 +48,7 @@ class LeaderLossIT {
         members.leader();
         load.awaitPuts(PUTS);
         Duration pause = load.longestPause();
-        System.out.println("puts went on " + gap.toMillis() + " ms after " + victims
+        System.out.println("puts resumed " + gap.toMillis() + " ms after " + victims
                 + " were killed; their longest pause was " + pause.toMillis() + " ms");
         if (BAR_SECONDS > 0) {
             assertThat(List.of(gap, pause)).allMatch(time -> time.toSeconds() < BAR_SECONDS);

@@ -43,7 +43,7 @@ final class LeasedKey {
         } else if (renewals < RENEWALS) {
             attempts.ask(this::renew).ifPresent(left -> {
                 assertThat(left)
-                        .as("what is left of a lease that is kept alive")
+                        .as("remaining TTL of a renewed lease")
                         .isPositive();
                 renewals++;
             });

@@ -121,7 +121,7 @@ final class Load implements AutoCloseable {
             String value = client.to(member).get(COUNTER, false);
             reads.succeeded(begun);
             long number = value.isEmpty() ? 0 : Long.parseLong(value.substring(COUNTER.length() + 1));
-            assertThat(number).as("what " + member + " read").isGreaterThanOrEqualTo(Math.max(least, seen));
+            assertThat(number).as("counter read from " + member).isGreaterThanOrEqualTo(Math.max(least, seen));
             seen = number;
         } catch (StatusRuntimeException e) {
             failed(reads, client, member, e, begun);

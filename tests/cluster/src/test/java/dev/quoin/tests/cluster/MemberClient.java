@@ -71,7 +71,7 @@ final class MemberClient implements AutoCloseable {
                 .build();
         TxnResponse response = api.call(EtcdMethods.KV_TXN, request, TxnResponse.class);
         assertThat(response.getSucceeded())
-                .as("there is less than " + value.toStringUtf8())
+                .as("current value is less than " + value.toStringUtf8())
                 .isTrue();
         return response.getHeader().getRevision();
     }

@@ -86,7 +86,7 @@ class MigrationIT {
     private static void exchange(
             Members members, ControlPlane plane, Exchange exchange, Member member, ServerProgram by) {
         if (members.leader() == member) {
-            plane.elect("end of the leader " + member, member::stop);
+            plane.elect("shutdown of the leader " + member, member::stop);
         } else {
             member.stop();
         }

@@ -41,7 +41,7 @@ class PostgresLogIT {
                 load.awaitPuts(100);
                 if (members.term() > term + 1) {
                     // If a running leader is replaced, its in-flight writes fail.
-                    load.excuse("a change of the leader that nobody had asked for", begun);
+                    load.excuse("unplanned leader change", begun);
                 }
             }
             load.verify();

@@ -73,7 +73,7 @@ class SnapshotCatchUpIT {
                 load.awaitPuts(LOG_ENTRIES);
                 if (MEGABYTES > SLICE_MEGABYTES) {
                     // The old store is deleted 30 s after it was replaced.
-                    Eventually.until("one store is left of two", () -> stores(slow) == 1);
+                    Eventually.until("the old store is deleted", () -> stores(slow) == 1);
                 }
                 load.verify();
             }
@@ -135,7 +135,7 @@ class SnapshotCatchUpIT {
         load.awaitPuts(LOG_ENTRIES * 3);
         members.up()
                 .forEach(member -> Eventually.until(
-                        member + " has cut its log", () -> firstIndexAtLeast(member) > last + LOG_ENTRIES));
+                        member + " has compacted its log", () -> firstIndexAtLeast(member) > last + LOG_ENTRIES));
         return slow;
     }
 

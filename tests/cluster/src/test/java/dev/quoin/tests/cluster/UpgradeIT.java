@@ -70,7 +70,7 @@ class UpgradeIT {
     /** Checks that the old version rejects the upgraded data, to which it would otherwise apply its old rules. */
     private static void isRefusedBy(Path former, Member member) {
         Eventually.until(
-                "the cluster's state is not for former versions any more",
+                "the cluster upgrades its data format",
                 () -> member.node().log().soFar().stream()
                         .anyMatch(line -> line.contains("earlier versions of Quoin cannot open its data")));
         member.stop();

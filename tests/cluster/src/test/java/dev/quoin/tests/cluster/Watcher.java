@@ -62,11 +62,11 @@ final class Watcher {
 
     private synchronized void note(WatchResponse response) {
         if (response.getCanceled()) {
-            throw new AssertionError(member + " cancelled the watch behind revision " + last + ": " + response);
+            throw new AssertionError(member + " cancelled the watch after revision " + last + ": " + response);
         }
         for (Event event : response.getEventsList()) {
             if (event.getKv().getModRevision() <= last) {
-                throw new AssertionError(member + " told once more, after revision " + last + ": " + event);
+                throw new AssertionError(member + " repeated an event after revision " + last + ": " + event);
             }
             CRC32C sum = new CRC32C();
             sum.update(event.toByteArray());

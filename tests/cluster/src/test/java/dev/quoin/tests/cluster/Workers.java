@@ -31,7 +31,7 @@ final class Workers implements AutoCloseable {
     /** @throws AssertionError if a worker has failed */
     void check() {
         if (wrong.get() != null) {
-            throw new AssertionError("a client found something wrong", wrong.get());
+            throw new AssertionError("a client failed", wrong.get());
         }
     }
 
@@ -44,7 +44,7 @@ final class Workers implements AutoCloseable {
                 thread.join();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new AssertionError("interrupted while ending " + thread.getName(), e);
+                throw new AssertionError("interrupted while stopping " + thread.getName(), e);
             }
         }
         threads.clear();

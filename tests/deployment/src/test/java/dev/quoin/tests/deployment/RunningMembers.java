@@ -69,7 +69,7 @@ class RunningMembers implements AutoCloseable {
             }
             Thread.sleep(PAUSE);
         }
-        throw new AssertionError(page + " answers: " + last + "\n"
+        throw new AssertionError(page + " is not ready; last response: " + last + "\n"
                 + running.stream()
                         .map(member -> String.join("\n", member.errors().soFar()))
                         .toList());

@@ -60,7 +60,7 @@ final class NotifySocket implements AutoCloseable {
             long length = (long) function("recv", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT)
                     .invokeExact(socket, message, 1024L, 0);
             if (length < 0) {
-                throw new AssertionError("no message came");
+                throw new AssertionError("no notification received");
             }
             return new String(message.asSlice(0, length).toArray(JAVA_BYTE), UTF_8);
         }

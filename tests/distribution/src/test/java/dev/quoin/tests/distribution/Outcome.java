@@ -22,7 +22,7 @@ record Outcome(int exitCode, String output, String errors) {
                     .start();
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly().waitFor();
-                throw new AssertionError(command.command() + " did not end; it wrote " + Files.readString(errors));
+                throw new AssertionError(command.command() + " did not exit; stderr: " + Files.readString(errors));
             }
             return new Outcome(process.exitValue(), Files.readString(output, UTF_8), Files.readString(errors, UTF_8));
         } finally {

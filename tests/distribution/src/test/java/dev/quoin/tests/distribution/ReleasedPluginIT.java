@@ -77,7 +77,7 @@ class ReleasedPluginIT {
             }
             Thread.onSpinWait();
         }
-        throw new AssertionError("the node ended before it served: " + node.log());
+        throw new AssertionError("the node exited before it was ready: " + node.log());
     }
 
     private static HttpRequest.Builder post(String url, String body) {

@@ -59,7 +59,7 @@ final class RunningNode implements AutoCloseable {
                 return serving.group(1);
             }
         }
-        throw new AssertionError("the node ended before it served: " + log);
+        throw new AssertionError("the node exited before it was ready: " + log);
     }
 
     String address() {
@@ -116,7 +116,7 @@ final class RunningNode implements AutoCloseable {
 
     int awaitEnd() throws InterruptedException {
         if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-            throw new AssertionError("the node did not end: " + log);
+            throw new AssertionError("the node did not exit: " + log);
         }
         reader.join();
         return process.exitValue();

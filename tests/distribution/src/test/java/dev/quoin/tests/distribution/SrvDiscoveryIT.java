@@ -86,7 +86,7 @@ class SrvDiscoveryIT {
         List<String> log = new ArrayList<>();
         try (BufferedReader lines = node.errorReader()) {
             while (log.isEmpty() || !log.getLast().contains(self)) {
-                log.add(Objects.requireNonNull(lines.readLine(), () -> "ended without more than " + log));
+                log.add(Objects.requireNonNull(lines.readLine(), () -> "the node exited early: " + log));
             }
         } finally {
             node.destroyForcibly().waitFor();

@@ -65,7 +65,7 @@ public final class ApiStream implements AutoCloseable {
         try {
             Object next = arrived.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
             if (next == null) {
-                throw new AssertionError("nothing came on the stream in " + PATIENCE);
+                throw new AssertionError("no message on the stream within " + PATIENCE);
             }
             return next;
         } catch (InterruptedException e) {

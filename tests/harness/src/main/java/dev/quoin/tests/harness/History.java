@@ -48,7 +48,7 @@ public class History {
 
     /** Records a put. Call this before sending it. */
     public synchronized void sent(ByteString key, ByteString value) {
-        assertThat(sent.put(value, key)).as("a value of its own for every put").isNull();
+        assertThat(sent.put(value, key)).as("every put has a unique value").isNull();
     }
 
     /** Records an acknowledgment, and fails if another put was acknowledged with the same revision. */
@@ -122,7 +122,7 @@ public class History {
                 .forEach((revision, value) -> assertThat(told.get(revision))
                         .as("the put that was acknowledged at revision " + revision)
                         .isEqualTo(value));
-        assertThat(told.values()).as("a put that is there twice").doesNotHaveDuplicates();
+        assertThat(told.values()).as("values of all applied puts").doesNotHaveDuplicates();
         return told.tailMap(from).size() - acknowledged.tailMap(from).size();
     }
 

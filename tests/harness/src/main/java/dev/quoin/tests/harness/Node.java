@@ -34,7 +34,7 @@ public final class Node implements AutoCloseable {
     /** Waits up to the timeout until the node serves clients. */
     public void awaitReady(Duration patience) {
         log.awaitLine(
-                line -> line.contains("ready to serve client requests"), patience, "the line that says it serves");
+                line -> line.contains("ready to serve client requests"), patience, "the ready message");
     }
 
     public NodeSpec spec() {
@@ -95,7 +95,7 @@ public final class Node implements AutoCloseable {
         try {
             if (!process.waitFor(STOP.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.toHandle().destroyForcibly();
-                throw new AssertionError("still there " + STOP + " after it was told to end: " + spec.program() + "\n  "
+                throw new AssertionError("did not exit within " + STOP + ": " + spec.program() + "\n  "
                         + String.join("\n  ", log.soFar()));
             }
         } catch (InterruptedException e) {

@@ -62,7 +62,7 @@ public final class OutputLines {
             }
             long left = (deadline - System.nanoTime()) / 1_000_000;
             if (ended || left <= 0) {
-                throw new AssertionError(name + (ended ? " ended" : " did not come in " + patience) + " before " + what
+                throw new AssertionError(name + (ended ? " ended" : " timed out after " + patience) + " before " + what
                         + ":\n  " + String.join("\n  ", lines));
             }
             pause(left);

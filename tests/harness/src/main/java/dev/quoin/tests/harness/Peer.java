@@ -80,7 +80,7 @@ public record Peer(Path bin) {
                 .text();
         Matcher matcher = VERSION.matcher(version);
         if (!matcher.find()) {
-            throw new IllegalStateException(etcd() + " does not say its version, but: " + version);
+            throw new IllegalStateException(etcd() + " printed no recognizable version: " + version);
         }
         return Integer.parseInt(matcher.group(1));
     }

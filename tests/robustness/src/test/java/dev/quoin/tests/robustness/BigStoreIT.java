@@ -95,7 +95,7 @@ class BigStoreIT {
     }
 
     private static void checkMemory(Node node) {
-        assertThat(BigStore.peakMib(node)).as("the most MiB ever resident").isLessThanOrEqualTo(RESIDENT);
+        assertThat(BigStore.peakMib(node)).as("peak resident MiB").isLessThanOrEqualTo(RESIDENT);
     }
 
     private record Restart(double seconds, long peakMib) {}

@@ -46,7 +46,7 @@ class KillIT {
             history.verifyAll(client);
         }
         System.out.println(
-                "acknowledged in all: " + history.acknowledgedCount() + ", all there, each at a revision of its own");
+                "acknowledged in all: " + history.acknowledgedCount() + ", all present at distinct revisions");
     }
 
     private void killOnce(NodeSpec spec, int round, Random random) throws InterruptedException {
@@ -69,7 +69,7 @@ class KillIT {
             assertThat(acknowledged).isGreaterThanOrEqualTo(killAt);
         }
         System.out.printf(
-                "round %2d: found %2d puts nobody was told of%s; killed after %4d of %d answers, %4d arrived%n",
+                "round %2d: found %2d unacknowledged puts%s; killed after %4d of %d responses, %4d arrived%n",
                 round, unacknowledged, torn ? " and a torn tail" : "", killAt, PUTS, acknowledged);
     }
 

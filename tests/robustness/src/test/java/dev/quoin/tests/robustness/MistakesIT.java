@@ -41,7 +41,7 @@ class MistakesIT {
     void reportsStartupMistakes() throws IOException {
         tryStart("unknown flag", spec("a").flag("--nosuch-flag", "1"), "nosuch-flag");
         tryStart(
-                "value that is no number",
+                "non-numeric value",
                 spec("a").flag("--quota-backend-bytes", "plenty"),
                 "quota-backend-bytes",
                 "plenty");
@@ -82,7 +82,7 @@ class MistakesIT {
     }
 
     private void unreadableDirectory() throws IOException {
-        String mistake = "data directory that must not be read";
+        String mistake = "unreadable data directory";
         Path closed = folder.resolve("closed");
         Files.createDirectory(
                 closed, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("---------")));

@@ -55,8 +55,8 @@ class PeerMistakesIT {
             String stranger = hex(0x5757);
             greet(node, "a member of another cluster", "cluster ID mismatch", "1", hex(0xbad), stranger, member);
             greet(node, "a future version", "protocol version 99 is not spoken here", "99", cluster, stranger, member);
-            greet(node, "who looks for another member", "member ID mismatch", "1", cluster, stranger, hex(0x77));
-            greet(node, "who says it is this member", "is not another member's", "1", cluster, member, member);
+            greet(node, "wrong target member ID", "member ID mismatch", "1", cluster, stranger, hex(0x77));
+            greet(node, "sender uses this member's ID", "is not another member's", "1", cluster, member, member);
             rubbish(node, "rubbish", new byte[] {1, 2, 3, 4, 5, 6, 7, 8, 9, 10});
             rubbish(node, "a web browser", "GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes());
             byte[] noise = new byte[4096];
@@ -64,7 +64,7 @@ class PeerMistakesIT {
             rubbish(node, "a lot of rubbish", noise);
             put(client);
         }
-        table.print(program + ": strangers at the peer port");
+        table.print(program + ": unknown peers");
     }
 
     @Test
@@ -76,7 +76,7 @@ class PeerMistakesIT {
             Ports ports = Ports.free();
             String there = "node=" + spec.ports().peerUrl();
             String here = "b=" + ports.peerUrl();
-            tryJoin("who was not added before", ports, there + "," + here, "member count is unequal");
+            tryJoin("member was not added", ports, there + "," + here, "member count is unequal");
             MemberAddRequest add = MemberAddRequest.newBuilder()
                     .addPeerURLs(ports.peerUrl())
                     .setIsLearner(true)
@@ -89,10 +89,10 @@ class PeerMistakesIT {
                     ports,
                     "node=" + spec.ports().peerUrl() + ",b=" + Ports.free().peerUrl(),
                     "PeerURLs: no match found");
-            tryJoin("one URL for two", ports, there + ",b=" + spec.ports().peerUrl(), "has duplicate url");
+            tryJoin("duplicate peer URL", ports, there + ",b=" + spec.ports().peerUrl(), "has duplicate url");
             Ports nobody = Ports.free();
             tryJoin(
-                    "nobody there",
+                    "no reachable peer",
                     ports,
                     "node=" + nobody.peerUrl() + "," + here,
                     "cannot fetch cluster info from peer urls");
@@ -106,7 +106,7 @@ class PeerMistakesIT {
                 put(client);
             }
         }
-        table.print(program + ": members that do not fit");
+        table.print(program + ": misconfigured members");
     }
 
     @Test
@@ -119,7 +119,7 @@ class PeerMistakesIT {
             first.awaitReady();
             second.awaitReady();
             String url = ports.get(2).peerUrl();
-            await("the one that is not there is told", () -> lines(first, "failed to reach peer", url) > 0);
+            await("the unreachable peer is logged", () -> lines(first, "failed to reach peer", url) > 0);
             try (ApiClient client = first.client()) {
                 for (int i = 0; i < 10 * ATTEMPTS; i++) {
                     put(client);
@@ -129,7 +129,7 @@ class PeerMistakesIT {
             table.row("a peer that cannot be reached", "failed to reach peer", Long.toString(told));
             assertThat(told).isEqualTo(1);
             try (Node third = founder(ports.get(2), "m2", cluster).start()) {
-                await("it is told when it is there", () -> lines(first, "peer became active", url) > 0);
+                await("the active peer is logged", () -> lines(first, "peer became active", url) > 0);
                 assertThat(third.pid()).isPositive();
             }
         }
@@ -166,7 +166,7 @@ class PeerMistakesIT {
             }
         }
         // Invalid data from the same host is logged again only if the error differs.
-        await("the log tells of " + mistake, () -> lines(node, REFUSED, "127.0.0.1", "not a member") > 0);
+        await("a log line about " + mistake, () -> lines(node, REFUSED, "127.0.0.1", "not a member") > 0);
         long told = lines(node, REFUSED, "127.0.0.1", "not a member") - before;
         table.row(mistake, REFUSED, Long.toString(told));
         assertThat(told).as("lines about " + mistake).isLessThanOrEqualTo(1);

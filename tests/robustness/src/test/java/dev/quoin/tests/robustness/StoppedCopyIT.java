@@ -83,7 +83,7 @@ class StoppedCopyIT {
             before = history.soFar();
         }
         load.join(PATIENCE);
-        assertThat(load.isAlive()).as("load goes on after the stop").isFalse();
+        assertThat(load.isAlive()).as("load is still running after the timeout").isFalse();
         return before;
     }
 
@@ -101,7 +101,7 @@ class StoppedCopyIT {
             int unacknowledged = before.verify(client);
             before.verifyAll(client);
             System.out.printf(
-                    "round %2d: %5d acknowledged puts are in the copy, and %2d that nobody was told of%n",
+                    "round %2d: %5d acknowledged puts are in the copy, and %2d unacknowledged ones%n",
                     round, before.acknowledgedCount(), unacknowledged);
         }
     }

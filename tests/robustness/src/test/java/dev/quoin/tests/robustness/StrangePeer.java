@@ -55,7 +55,7 @@ final class StrangePeer implements AutoCloseable {
 
                     @Override
                     public void onCompleted() {
-                        end.complete("ended without a word");
+                        end.complete("closed without a response");
                     }
                 });
         return end.join();

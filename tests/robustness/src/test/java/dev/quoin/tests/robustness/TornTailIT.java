@@ -59,7 +59,7 @@ class TornTailIT {
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
             String line = TornTail.repairs(node)
-                    .orElseThrow(() -> new AssertionError("nothing is said about the torn tail\n" + node.lastWords()));
+                    .orElseThrow(() -> new AssertionError("the repair of the torn tail was not logged\n" + node.lastWords()));
             System.out.println(round + ": lost " + lost + " bytes; " + line);
             if (spec.program().isQuoin()) {
                 assertThat(line).contains(after.segment().getFileName().toString());

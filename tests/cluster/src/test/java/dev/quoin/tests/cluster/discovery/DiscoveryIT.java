@@ -86,7 +86,7 @@ class DiscoveryIT {
                         line -> line.contains("retry connecting to discovery service")
                                 && line.contains("context deadline exceeded"),
                         PATIENCE,
-                        "a word on the registry that does not answer");
+                        "the discovery retry message");
         node.terminate();
         refused(
                 spec("m1", "token", nowhere)

@@ -101,7 +101,7 @@ public final class PostgresServer implements AutoCloseable {
         process = started;
         started.errors()
                 .awaitLine(
-                        line -> line.contains("ready to accept"), PATIENCE, "the line that says it takes connections");
+                        line -> line.contains("ready to accept"), PATIENCE, "PostgreSQL's ready message");
     }
 
     /** Kills the server. Unsynced writes survive, because the operating system keeps running. */

@@ -160,7 +160,7 @@ class FullDiskIT {
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             while (alarms(client) > 0) {
                 assertThat(System.nanoTime())
-                        .as("the alarm stands\n" + node.lastWords())
+                        .as("the NOSPACE alarm is still active\n" + node.lastWords())
                         .isLessThan(deadline);
             }
             assertThat(ledger.put(client, DELETED)).isNull();

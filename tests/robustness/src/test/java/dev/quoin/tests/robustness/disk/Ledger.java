@@ -42,7 +42,7 @@ final class Ledger {
     Throwable putUntilRefused(ApiClient client, int most) {
         Throwable refusal = put(client, most);
         if (refusal == null) {
-            throw new AssertionError(most + " puts were taken");
+            throw new AssertionError(most + " puts succeeded, but one should have failed");
         }
         return refusal;
     }
@@ -149,7 +149,7 @@ final class Ledger {
         }
         assertThat(found).as("acknowledged keys").containsAll(present);
         found.removeAll(present);
-        assertThat(open).as("keys beside those").containsAll(found);
+        assertThat(open).as("unacknowledged keys").containsAll(found);
     }
 
     /** Returns the number of keys that must exist. */

@@ -63,7 +63,7 @@ class ReadOnlyDiskIT {
                 .lines()
                 .filter(line -> !line.startsWith("{\"level\":\"info\""))
                 .toList();
-        assertThat(told).as("one line of what is wrong").hasSize(1);
+        assertThat(told).as("error lines").hasSize(1);
         assertThat(told.getFirst()).contains(data.toString()).containsAnyOf("Read-only file system", "read-only");
         System.out.println(told.getFirst());
     }

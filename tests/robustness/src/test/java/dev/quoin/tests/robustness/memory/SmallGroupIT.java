@@ -51,13 +51,13 @@ class SmallGroupIT {
                         .as("processes that the kernel killed")
                         .isZero();
                 assertThat(node.isAlive())
-                        .as("still there:\n" + node.lastWords())
+                        .as("the node is alive:\n" + node.lastWords())
                         .isTrue();
                 System.out.printf(
                         "%s in %d MB for %s: %s; %d MiB at the end%n",
                         program, GROUP_MB, TIME, load.report(), group.anonymousMib());
                 assertThat(load.errors())
-                        .as("answers that are no refusals:\n" + node.lastWords())
+                        .as("errors other than RESOURCE_EXHAUSTED:\n" + node.lastWords())
                         .isEmpty();
                 assertThat(load.listed()).as("lists of everything").isPositive();
                 assertThat(count(client)).isEqualTo(KEYS);

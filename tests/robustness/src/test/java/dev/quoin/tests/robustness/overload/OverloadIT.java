@@ -73,12 +73,12 @@ class OverloadIT {
             watching.join();
             crowd.awaitAnswers();
             report(node, crowd, best, served, watchman);
-            assertThat(watchman.lost).as("leases that ended").isEmpty();
+            assertThat(watchman.lost).as("expired leases").isEmpty();
             assertThat(leases.withoutKey()).as("leases without their key").isEmpty();
             assertThat(new ProcessMemory(node).peakMib()).as("MiB in memory").isLessThan(RESIDENT_MIB);
             assertThat(served).as("puts a second, of %s at best", best).isGreaterThanOrEqualTo(best * BAR);
             if (BAR > 0) {
-                assertThat(watchman.slowest.get()).as("ns to tell health").isLessThan(1_000_000_000L);
+                assertThat(watchman.slowest.get()).as("slowest health check in ns").isLessThan(1_000_000_000L);
             }
             acknowledged.putAll(crowd.acknowledged());
             requireAll(client, acknowledged);

@@ -40,7 +40,7 @@ class AuthProvidersIT {
 
     @BeforeAll
     static void begin() {
-        System.out.printf(ROW, "who one is by", "user", "gRPC", "JSON", "quoinctl");
+        System.out.printf(ROW, "method", "user", "gRPC", "JSON", "quoinctl");
     }
 
     @BeforeEach

@@ -199,7 +199,7 @@ class SecureClusterIT {
         while (!accepted && System.nanoTime() < deadline) {
             accepted = Handshake.isAccepted(port, SecureMembers.member(authority), authority);
         }
-        assertThat(accepted).as("a member with the right certificate is let in").isTrue();
+        assertThat(accepted).as("a valid peer certificate is accepted").isTrue();
     }
 
     /** Retries until the reason is logged, because a handshake that times out does not log it. */

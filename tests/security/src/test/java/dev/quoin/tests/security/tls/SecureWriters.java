@@ -80,7 +80,7 @@ final class SecureWriters implements AutoCloseable {
         while (failures.isEmpty() && !reached(enough)) {
             long left = (deadline - System.nanoTime()) / 1_000_000;
             if (left <= 0) {
-                throw new AssertionError("writers do not go on: " + done);
+                throw new AssertionError("writers make no progress: " + done);
             }
             try {
                 wait(left);
