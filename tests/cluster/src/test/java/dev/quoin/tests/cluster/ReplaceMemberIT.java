@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.tests.harness.Etcdctl;
 import dev.quoin.tests.harness.Peer;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -77,7 +78,7 @@ class ReplaceMemberIT {
             replacement
                     .spec()
                     .without("--"
-                            + variable.substring("ETCD_".length()).toLowerCase().replace('_', '-'));
+                            + variable.substring("ETCD_".length()).toLowerCase(Locale.ROOT).replace('_', '-'));
         });
         return replacement;
     }

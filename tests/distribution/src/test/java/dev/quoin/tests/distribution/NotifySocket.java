@@ -66,6 +66,7 @@ final class NotifySocket implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("restricted") // The JDK has no API for Unix datagram sockets.
     private static MethodHandle function(String name, MemoryLayout result, MemoryLayout... arguments) {
         Linker linker = Linker.nativeLinker();
         return linker.downcallHandle(

@@ -69,6 +69,7 @@ public final class OutputLines {
         }
     }
 
+    @SuppressWarnings("WaitNotInLoop") // The only caller, await, loops.
     private void pause(long millis) {
         try {
             wait(millis);

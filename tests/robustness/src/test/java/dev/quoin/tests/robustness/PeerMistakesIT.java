@@ -19,6 +19,7 @@ import dev.quoin.tests.harness.Table;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -58,7 +59,7 @@ class PeerMistakesIT {
             greet(node, "wrong target member ID", "member ID mismatch", "1", cluster, stranger, hex(0x77));
             greet(node, "sender uses this member's ID", "is not another member's", "1", cluster, member, member);
             rubbish(node, "rubbish", new byte[] {1, 2, 3, 4, 5, 6, 7, 8, 9, 10});
-            rubbish(node, "a web browser", "GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes());
+            rubbish(node, "a web browser", "GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             byte[] noise = new byte[4096];
             new SplittableRandom(5).nextBytes(noise);
             rubbish(node, "a lot of rubbish", noise);

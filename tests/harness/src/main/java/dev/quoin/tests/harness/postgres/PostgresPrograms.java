@@ -48,7 +48,7 @@ public record PostgresPrograms(Path bin) {
         return PACKAGES.stream()
                 .filter(Files::isDirectory)
                 .flatMap(PostgresPrograms::children)
-                .sorted(Comparator.comparing(PostgresPrograms::version).reversed())
+                .sorted(Comparator.comparingInt(PostgresPrograms::version).reversed())
                 .map(version -> version.resolve("bin"));
     }
 

@@ -52,7 +52,7 @@ class RotationKillIT {
             boolean on = round / BACKENDS.length % 3 != 2;
             members[at].flag("--encryption", Boolean.toString(on));
             Marked.keys(keys, "k" + round, "k" + (round - 1), "k" + (round - 2), "k" + (round - 3));
-            long millis = 300 + random.nextInt(1700);
+            long millis = 300L + random.nextInt(1700);
             try (Node node = members[at].launch()) {
                 LockSupport.parkNanos(millis * 1_000_000);
                 node.kill();
