@@ -1,4 +1,4 @@
-package dev.quoin.tests.security.tls;
+package dev.quoin.tests.harness;
 
 import dev.quoin.testkit.auth.IssuedCertificate;
 import java.net.Socket;
