@@ -21,10 +21,11 @@ interface AuditOutput extends AutoCloseable {
     default void close() {}
 
     /** Opens a file, or standard output for {@code -}. */
+    @SuppressWarnings("ByteBufferBackingArray") // The lines are always in a heap buffer.
     static AuditOutput open(String target, RotationOptions rotation) {
         if (target.equals("-")) {
             FileOutputStream out = new FileOutputStream(FileDescriptor.out);
-            return lines -> out.write(lines.array(), lines.position(), lines.remaining());
+            return lines -> out.write(lines.array(), lines.arrayOffset() + lines.position(), lines.remaining());
         }
         try {
             return new AuditFile(Path.of(target), rotation);

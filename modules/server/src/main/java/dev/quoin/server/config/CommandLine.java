@@ -100,7 +100,8 @@ public final class CommandLine {
             help = "all".equals(what) ? HelpWanted.ALL : HelpWanted.MAIN;
             return at + 1;
         }
-        if (GoneFlags.find(name) instanceof GoneFlag past) {
+        GoneFlag past = GoneFlags.find(name);
+        if (past != null) {
             boolean takesNext = value == null && !past.isBoolean() && at + 1 < arguments.size();
             past.check("--" + name, takesNext ? arguments.get(at + 1) : value == null ? "" : value);
             gone.put("--" + name, past.instead());

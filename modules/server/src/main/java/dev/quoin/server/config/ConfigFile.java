@@ -64,8 +64,8 @@ final class ConfigFile {
                 set(name, name, value);
             }
         } else if (value instanceof Map<?, ?> section) {
-            if (security instanceof SecuritySection known) {
-                section.forEach((key, inner) -> security(known, name + "." + key, String.valueOf(key), inner));
+            if (security != null) {
+                section.forEach((key, inner) -> security(security, name + "." + key, String.valueOf(key), inner));
             } else if (name.equals(SOCKETS)) {
                 section.forEach((key, inner) -> set(name + "." + key, "socket-" + key, inner));
             } else {
@@ -86,18 +86,20 @@ final class ConfigFile {
         String gate = FormerFlags.gate(given);
         String name = FormerFlags.now(given);
         Flag flag = table.find(name);
+        EtcdFlag known = EtcdFlags.find(name);
+        GoneFlag past = GoneFlags.find(name);
         if (gate != null) {
             if (!isEmpty(value)) {
                 gates.add(gate + "=" + YamlWords.truth(String.valueOf(value)));
             }
         } else if (flag != null && !name.equals("config-file")) {
             put(flag, text(flag, value));
-        } else if (EtcdFlags.find(name) instanceof EtcdFlag known) {
+        } else if (known != null) {
             if (!isEmpty(value)) {
                 String text = String.valueOf(value);
                 known.check(path + " in " + file, known.isBoolean() ? YamlWords.truth(text) : text);
             }
-        } else if (GoneFlags.find(name) instanceof GoneFlag past) {
+        } else if (past != null) {
             if (!isEmpty(value)) {
                 past.check(path + " in " + file, String.valueOf(value));
                 gone.put(path, past.instead());

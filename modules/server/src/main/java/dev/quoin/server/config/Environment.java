@@ -94,7 +94,8 @@ public final class Environment {
             }
         }
         // etcd 3.7 starts with any value of these, and so does Quoin.
-        if (GoneFlags.ofVariable(name.substring(prefix.length())) instanceof GoneFlag past) {
+        GoneFlag past = GoneFlags.ofVariable(name.substring(prefix.length()));
+        if (past != null) {
             if (!text.isBlank()) {
                 gone.put(name, past.instead());
             }

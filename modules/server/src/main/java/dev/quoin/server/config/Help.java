@@ -60,7 +60,8 @@ public final class Help {
         for (MainFlags flags : MainFlags.ALL) {
             text.append('\n').append(flags.subject()).append(":\n");
             for (String name : flags.names()) {
-                if (table.find(name) instanceof Flag flag) {
+                Flag flag = table.find(name);
+                if (flag != null) {
                     text.append(entry(flag.name(), flag.key()));
                 }
             }

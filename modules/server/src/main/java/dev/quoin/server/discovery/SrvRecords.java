@@ -48,6 +48,7 @@ final class SrvRecords {
         throw failure;
     }
 
+    @SuppressWarnings("JdkObsolete") // JNDI requires a Hashtable.
     private static List<Target> find(String name) throws NamingException {
         Hashtable<String, String> environment = new Hashtable<>();
         environment.put(Context.INITIAL_CONTEXT_FACTORY, FACTORY);

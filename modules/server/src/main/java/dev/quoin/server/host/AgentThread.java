@@ -61,7 +61,7 @@ final class AgentThread extends Thread {
     public void run() {
         while (!own.closing || visits.guest() != null) {
             if (!work()) {
-                yielding.yield();
+                yielding.maybeYield();
                 rest();
             }
         }
@@ -97,7 +97,7 @@ final class AgentThread extends Thread {
                 LockSupport.parkNanos(this, nanos);
                 // Threads that add something from here on need not wake it again.
                 asleep = false;
-                yielding.yield();
+                yielding.maybeYield();
             }
         }
         asleep = false;

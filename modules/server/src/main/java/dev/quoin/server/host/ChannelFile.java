@@ -53,7 +53,7 @@ final class ChannelFile implements DiskFile {
         if (size < at) {
             channel.truncate(size);
         }
-        ByteBuffer zeros = ByteBuffer.allocateDirect((int) Math.clamp(size - at, 0, ZEROS));
+        ByteBuffer zeros = ByteBuffer.allocateDirect(Math.clamp(size - at, 0, ZEROS));
         while (at < size) {
             zeros.clear().limit((int) Math.min(zeros.capacity(), size - at));
             int length = zeros.remaining();

@@ -4,6 +4,7 @@ import org.jctools.queues.MpscArrayQueue;
 
 /** An agent's task queue. Any thread may offer tasks; one thread at a time runs them. */
 final class Inbox {
+    @SuppressWarnings("UnnecessaryLambda") // Compared by identity, so it must be a single instance.
     private static final Runnable NOTHING = () -> {};
 
     private final int capacity;

@@ -13,6 +13,7 @@ final class NativeHeap {
 
     private NativeHeap() {}
 
+    @SuppressWarnings("restricted") // The launcher enables native access for this module.
     private static @Nullable MethodHandle find() {
         Linker linker = Linker.nativeLinker();
         return linker.defaultLookup()

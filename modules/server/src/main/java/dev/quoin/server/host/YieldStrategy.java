@@ -26,7 +26,7 @@ final class YieldStrategy {
     }
 
     /** Yields, unless a recent yield was slow. */
-    void yield() {
+    void maybeYield() {
         if (longNanos == 0) {
             return;
         }

@@ -27,6 +27,7 @@ public enum LibraryPreload {
     /** Netty with its native part. */
     NETWORK(EventLoops::prepare);
 
+    @SuppressWarnings("ImmutableEnumChecker") // Each constant owns one thread, which starts at most once.
     private final Thread thread;
 
     LibraryPreload(Runnable load) {

@@ -57,6 +57,7 @@ final class ServiceManager {
         }
     }
 
+    @SuppressWarnings("restricted") // The launcher enables native access for this module.
     private static boolean send(String name, String state) throws Throwable {
         Linker linker = Linker.nativeLinker();
         SymbolLookup library = linker.defaultLookup();

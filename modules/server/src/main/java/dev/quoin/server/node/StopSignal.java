@@ -4,28 +4,74 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
-import sun.misc.Signal;
-import sun.misc.SignalHandler;
 
 /**
  * Waits for SIGTERM or SIGINT. Like etcd, it then exits by raising the same signal with its default action, so that the
  * parent process sees the signal as the cause. A second signal during shutdown halts the process immediately.
+ *
+ * <p>This class calls {@code sun.misc.Signal} through reflection, because the compiler warning for a direct call cannot
+ * be suppressed. The module must still require {@code jdk.unsupported}.
  */
 final class StopSignal {
     private static final int SIGNAL_EXIT = 128;
+    private static final String SIGNAL_CLASS = "sun.misc.Signal";
+    private static final String HANDLER_CLASS = "sun.misc.SignalHandler";
+
+    /** A signal, by its name without the {@code SIG} prefix and its number. */
+    record Signal(String name, int number) {}
 
     private final CompletableFuture<Signal> received = new CompletableFuture<>();
 
     /** Installs handlers for both signals. */
     void install() {
-        Signal.handle(new Signal("TERM"), this::receive);
-        Signal.handle(new Signal("INT"), this::receive);
+        handle("TERM");
+        handle("INT");
+    }
+
+    private void handle(String name) {
+        try {
+            Object jdkSignal = jdkSignal(name);
+            int number = (Integer) jdkSignal.getClass().getMethod("getNumber").invoke(jdkSignal);
+            Signal signal = new Signal(name, number);
+            InvocationHandler calls = (_, method, arguments) -> {
+                if (method.getDeclaringClass() == Object.class) {
+                    return method.invoke(this, arguments);
+                }
+                receive(signal);
+                // The proxy ignores the result of a void method.
+                return signal;
+            };
+            Class<?>[] interfaces = {Class.forName(HANDLER_CLASS)};
+            setHandler(jdkSignal, Proxy.newProxyInstance(StopSignal.class.getClassLoader(), interfaces, calls));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot install a handler for SIG" + name, e);
+        }
+    }
+
+    private static void restoreDefaultAction(String name) {
+        try {
+            Object defaultAction = Class.forName(HANDLER_CLASS).getField("SIG_DFL").get(null);
+            setHandler(jdkSignal(name), defaultAction);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot restore the default action of SIG" + name, e);
+        }
+    }
+
+    private static Object jdkSignal(String name) throws ReflectiveOperationException {
+        return Class.forName(SIGNAL_CLASS).getConstructor(String.class).newInstance(name);
+    }
+
+    private static void setHandler(Object jdkSignal, Object handler) throws ReflectiveOperationException {
+        Class<?> type = Class.forName(SIGNAL_CLASS);
+        type.getMethod("handle", type, Class.forName(HANDLER_CLASS)).invoke(null, jdkSignal, handler);
     }
 
     private void receive(Signal signal) {
         if (!received.complete(signal)) {
-            Runtime.getRuntime().halt(SIGNAL_EXIT + signal.getNumber());
+            Runtime.getRuntime().halt(SIGNAL_EXIT + signal.number());
         }
     }
 
@@ -36,7 +82,7 @@ final class StopSignal {
 
     /** Waits for a signal and returns its name as etcd logs it. */
     String await() {
-        return received.join().getName().equals("INT") ? "interrupt" : "terminated";
+        return received.join().name().equals("INT") ? "interrupt" : "terminated";
     }
 
     /**
@@ -51,20 +97,21 @@ final class StopSignal {
             System.exit(0);
         }
         if (!runHooks) {
-            Signal.handle(signal, SignalHandler.SIG_DFL);
-            raise(signal.getNumber());
+            restoreDefaultAction(signal.name());
+            raise(signal.number());
         }
-        System.exit(SIGNAL_EXIT + signal.getNumber());
+        System.exit(SIGNAL_EXIT + signal.number());
     }
 
     /** Calls the C library, because Java raises only signals that it handles. */
+    @SuppressWarnings("restricted") // The launcher enables native access for this module.
     private static void raise(int number) {
         Linker linker = Linker.nativeLinker();
         MethodHandle raise = linker.downcallHandle(
                 linker.defaultLookup().findOrThrow("raise"),
                 FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
         try {
-            int unused = (int) raise.invokeExact(number);
+            int _ = (int) raise.invokeExact(number);
         } catch (Throwable e) {
             throw new IllegalStateException("cannot raise signal " + number, e);
         }

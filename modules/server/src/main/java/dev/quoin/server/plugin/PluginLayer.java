@@ -22,6 +22,7 @@ final class PluginLayer {
 
     private PluginLayer() {}
 
+    @SuppressWarnings("restricted") // The launcher enables native access for this module.
     static List<FoundProvider> load(PluginFolder plugin) {
         Map<String, ModuleReference> modules = plugin.modules();
         modules.values().forEach(module -> ApiVersion.check(plugin.path(), module.descriptor()));

@@ -46,7 +46,7 @@ final class Output {
      * A value with its name in each output format.
      *
      * @param table the column heading
-     * @param field the name for {@code fields}
+     * @param field the name in the "fields" format
      * @param json the name for {@code json}
      * @param shown the value for {@code simple} and {@code table}
      * @param exact the value for the other formats

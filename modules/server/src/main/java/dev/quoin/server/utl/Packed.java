@@ -23,6 +23,8 @@ enum Packed {
 
     private final String format;
     private final int at;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Never modified or exposed.
     private final byte[] mark;
 
     Packed(String format, int at, String mark) {

@@ -86,8 +86,10 @@ class PrometheusMetersTest {
     void aGaugeMayHaveACountersName() {
         meters.gauge("etcd_server_proposals_committed_total", "Committed.", () -> 9);
         assertThat(text("text/plain"))
-                .contains("# TYPE etcd_server_proposals_committed_total gauge\n"
-                        + "etcd_server_proposals_committed_total 9\n");
+                .contains("""
+                        # TYPE etcd_server_proposals_committed_total gauge
+                        etcd_server_proposals_committed_total 9
+                        """);
     }
 
     @Test
