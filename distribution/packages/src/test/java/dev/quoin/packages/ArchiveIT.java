@@ -109,7 +109,7 @@ class ArchiveIT {
 
     @Test
     void everyBackendServesInARootWithoutJavaWhereNothingCanBeWrittenOrRun() throws Exception {
-        assumeTrue(Shell.isRoot(), "only root can change the root");
+        assumeTrue(Shell.isRoot(), "chroot requires root");
         for (String backend : List.of("rocksdb", "lmdb", "mapdb")) {
             try (Served node = Served.start(emptyRoot(backend), "--backend=" + backend)) {
                 node.ask("/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"MQ==\"}");
@@ -131,7 +131,7 @@ class ArchiveIT {
             }
         }
         starts.sort(null);
-        System.out.println("from exec to the first answer: median "
+        System.out.println("time from exec to the first response: median "
                 + starts.get(STARTS / 2).toMillis() + " ms of " + starts);
         assertThat(starts).hasSize(STARTS);
     }

@@ -30,7 +30,7 @@ class CheckSystemTest {
     @Test
     void anotherProcessorIsNamed() {
         assertThatThrownBy(() -> check("sparc64 " + MISSING))
-                .hasMessageContaining("is for sparc64, and this machine is " + machine + ": take the one");
+                .hasMessageContaining("is for sparc64, and this machine is " + machine + ": use the one");
     }
 
     @Test

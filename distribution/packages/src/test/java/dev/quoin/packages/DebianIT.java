@@ -15,13 +15,13 @@ class DebianIT {
 
     @Test
     void itIsInstalledServesIsUpgradedAndRemovedAndLeavesTheData() throws Exception {
-        assumeTrue(Shell.isRoot(), "only root can change the root");
+        assumeTrue(Shell.isRoot(), "chroot requires root");
         assumeTrue(Files.exists(Path.of("/usr/bin/dpkg")), "packages are for Debian");
         String said = Shell.run(
                 Shell.script("copied-root"),
                 folder.toString(),
                 Shell.script("install"),
                 Shell.built(".deb").toString());
-        assertThat(said).contains("/var/lib/quoin and its user stay");
+        assertThat(said).contains("/var/lib/quoin and its user were kept");
     }
 }

@@ -67,7 +67,7 @@ final class Served implements AutoCloseable {
                 return serving.group(1);
             }
         }
-        throw new AssertionError("the node ended before it served: " + lines);
+        throw new AssertionError("the node exited before serving clients: " + lines);
     }
 
     /** Posts JSON, or gets a page where there is none. */

@@ -50,11 +50,11 @@ final class Shell {
             Process process = command.start();
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly().waitFor();
-                throw new AssertionError(List.of(words) + " did not end: " + Files.readString(output));
+                throw new AssertionError(List.of(words) + " did not exit: " + Files.readString(output));
             }
             String said = Files.readString(output, StandardCharsets.UTF_8);
             if (process.exitValue() != 0) {
-                throw new AssertionError(List.of(words) + " ended with " + process.exitValue() + ": " + said);
+                throw new AssertionError(List.of(words) + " exited with code " + process.exitValue() + ": " + said);
             }
             return said;
         } finally {

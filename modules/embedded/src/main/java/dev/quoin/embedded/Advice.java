@@ -7,9 +7,9 @@ import java.util.Map;
 final class Advice {
     /** Maps a substring of the node's error message to the advice. */
     private static final Map<String, String> KNOWN = Map.of(
-            "address already in use", "somebody else has the port: name another one, or 0 for any that is free",
-            "is in use by another process", "give each server a data folder of its own",
-            "native library", "take the backend mapdb, which has none, where there is no library for this machine",
+            "address already in use", "the port is taken: choose another port, or 0 for any free port",
+            "is in use by another process", "give each server its own data directory",
+            "native library", "if no native library exists for this machine, use the mapdb backend, which needs none",
             "unknown backend", "put the plugin's jar on the class path, such as quoin-backend-lmdb");
 
     private Advice() {}

@@ -26,7 +26,7 @@ record DataFolder(Path path, boolean temporary) {
                     ? new DataFolder(Files.createTempDirectory("quoin-"), true)
                     : new DataFolder(Files.createDirectories(wanted), false);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot make the data folder " + wanted, e);
+            throw new UncheckedIOException("cannot create data directory " + wanted, e);
         }
     }
 
@@ -51,7 +51,7 @@ record DataFolder(Path path, boolean temporary) {
                 }
             });
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("data-dir", path).setCause(e).log("cannot remove a temporary data folder");
+            LOG.atWarn().addKeyValue("data-dir", path).setCause(e).log("cannot remove the temporary data directory");
         }
     }
 }

@@ -40,7 +40,7 @@ final class LocalCalls implements AutoCloseable {
         } catch (CompletionException e) {
             throw e.getCause() instanceof QuoinException refused
                     ? refused
-                    : new QuoinException(method.path() + " was not answered", e);
+                    : new QuoinException(method.path() + " received no response", e);
         }
     }
 

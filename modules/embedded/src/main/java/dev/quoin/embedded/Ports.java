@@ -27,7 +27,7 @@ final class Ports {
                     return probe.getLocalPort();
                 }
             } catch (IOException e) {
-                throw new UncheckedIOException("no port of this machine is free", e);
+                throw new UncheckedIOException("cannot allocate a free local port", e);
             }
         }
     }

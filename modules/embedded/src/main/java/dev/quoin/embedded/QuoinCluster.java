@@ -64,7 +64,7 @@ public final class QuoinCluster implements AutoCloseable {
         /** Sets the number of members. */
         public Builder members(int count) {
             if (count < 1) {
-                throw new IllegalArgumentException("a cluster has at least one member, not " + count);
+                throw new IllegalArgumentException("a cluster needs at least one member, not " + count);
             }
             members = count;
             return this;
@@ -228,7 +228,7 @@ public final class QuoinCluster implements AutoCloseable {
             }
             LockSupport.parkNanos(LOOK_AGAIN.toNanos());
         } while (System.nanoTime() - end < 0);
-        throw new QuoinException("no member leads after " + patience.toSeconds() + " s: " + states());
+        throw new QuoinException("no leader was elected within " + patience.toSeconds() + " s: " + states());
     }
 
     /**
@@ -240,7 +240,7 @@ public final class QuoinCluster implements AutoCloseable {
     public QuoinServer killLeader() {
         if (members.size() < 3) {
             throw new IllegalStateException(
-                    "nobody takes over in a cluster of " + members.size() + ": kill the member instead");
+                    "no other member can become leader in a cluster of " + members.size() + ": kill the member instead");
         }
         QuoinServer leader = leader();
         leader.kill();

@@ -50,7 +50,7 @@ final class Users {
         try {
             return AuthStatusResponse.parseFrom(answer).getEnabled();
         } catch (InvalidProtocolBufferException e) {
-            throw new QuoinException("the node's answer cannot be read", e);
+            throw new QuoinException("cannot parse the node's response", e);
         }
     }
 

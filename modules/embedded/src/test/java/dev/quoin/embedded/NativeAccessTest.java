@@ -29,7 +29,7 @@ class NativeAccessTest {
                 QuoinServer.builder().plugin(new Refused()).backend("refused");
         assertThatThrownBy(refused::start)
                 .isInstanceOf(QuoinException.class)
-                .hasMessageContaining("java refuses native code (Illegal native access)")
+                .hasMessageContaining("the JVM denied native access (Illegal native access)")
                 .hasMessageContaining("start it with --enable-native-access=ALL-UNNAMED");
     }
 

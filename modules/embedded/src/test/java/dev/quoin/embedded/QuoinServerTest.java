@@ -65,13 +65,13 @@ class QuoinServerTest {
             assertThatThrownBy(() -> QuoinServer.builder().clientPort(port).start())
                     .isInstanceOf(QuoinException.class)
                     .hasMessageContaining(":" + port)
-                    .hasMessageEndingWith("name another one, or 0 for any that is free");
+                    .hasMessageEndingWith("choose another port, or 0 for any free port");
             assertThatThrownBy(() -> QuoinServer.builder()
                             .dataFolder(running.dataFolder())
                             .start())
                     .isInstanceOf(QuoinException.class)
                     .hasMessageContaining(running.dataFolder().toString())
-                    .hasMessageEndingWith("give each server a data folder of its own");
+                    .hasMessageEndingWith("give each server its own data directory");
             assertThatThrownBy(() -> QuoinServer.builder().backend("sqlit").start())
                     .isInstanceOf(QuoinException.class)
                     .hasMessageContaining("unknown backend \"sqlit\" for --backend: found lmdb, mapdb")

@@ -51,7 +51,7 @@ class SharedLogClusterTest {
             String another = "{\"peerURLs\":[\"http://127.0.0.1:1\"]}";
             assertThat(client.post(last.clientUrl(), "/v3/cluster/member/add", another)
                             .statusCode())
-                    .as("there is no quorum to be lost")
+                    .as("a shared log needs no quorum")
                     .isEqualTo(200);
             cluster.start();
             for (URI endpoint : cluster.endpoints()) {

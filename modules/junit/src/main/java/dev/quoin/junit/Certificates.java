@@ -29,7 +29,7 @@ final class Certificates {
                 file.toFile().deleteOnExit();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write certificates to the temporary folder", e);
+            throw new UncheckedIOException("cannot write certificates to the temporary directory", e);
         }
     }
 

@@ -36,10 +36,10 @@ record Child(String name, Process process, Path log) {
 
     private void awaitExit(int expected) throws IOException {
         if (!Patience.await(Patience.LIMIT, () -> !process.isAlive())) {
-            throw failure("did not end");
+            throw failure("did not exit");
         }
         if (process.exitValue() != expected) {
-            throw failure("ended with code " + process.exitValue());
+            throw failure("exited with code " + process.exitValue());
         }
     }
 

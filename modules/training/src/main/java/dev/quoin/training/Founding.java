@@ -35,7 +35,7 @@ record Founding(Workspace work, List<String> flags) {
                 // Peer ports are chosen in advance, so another program may take one first. Retry in that case.
                 if (attempt == ATTEMPTS || !String.valueOf(e.getMessage()).contains("already in use")) {
                     List<Member> alone = one();
-                    work.warn("no cluster of three started; the AOT cache is that of a single member", e);
+                    work.warn("cannot start a three-member cluster; training the AOT cache on a single member", e);
                     return alone;
                 }
             }

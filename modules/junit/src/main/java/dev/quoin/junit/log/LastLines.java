@@ -33,7 +33,7 @@ public final class LastLines {
             switch (LoggerFactory.getILoggerFactory().getClass().getName()) {
                 case "ch.qos.logback.classic.LoggerContext" -> LogbackLines.listen(ALL);
                 case "org.slf4j.jul.JDK14LoggerFactory" -> JulLines.listen(ALL);
-                default -> ALL.add("(the lines of this logging library are not kept)");
+                default -> ALL.add("(log capture is not supported for this logging library)");
             }
         }
 

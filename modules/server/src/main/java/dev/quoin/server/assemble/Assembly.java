@@ -33,19 +33,19 @@ public final class Assembly {
                         "assemble",
                         "--with PART,... [--plugin JAR_OR_FOLDER]... [--java FOLDER] [--without-cache] [--uncompressed]"
                                 + " --output FOLDER",
-                        "Makes a distribution with only some parts, and with a Java runtime of its own.")
+                        "Builds a distribution with selected parts and a bundled Java runtime.")
                 .flags(
                         Flag.strings(
                                 "with",
                                 "",
-                                "the parts, as backend-lmdb, consensus-raft, transport-grpc; quoinctl; or all"),
-                        Flag.repeated("plugin", "a plugin that this distribution does not hold, a jar or a folder"),
-                        Flag.string("java", "", "a Java 25 for another machine, which the distribution is then for"),
-                        Flag.string("output", "", "where it goes: a new folder"),
-                        Flag.bool("without-cache", "makes no AOT caches; bin/make-cache can do so later"),
+                                "parts to include, such as backend-lmdb, consensus-raft, transport-grpc; quoinctl; or all"),
+                        Flag.repeated("plugin", "an additional plugin to include, as a jar or a directory"),
+                        Flag.string("java", "", "a Java 25 installation for another architecture to build for"),
+                        Flag.string("output", "", "the output directory, which must be new or empty"),
+                        Flag.bool("without-cache", "skips the AOT caches; bin/make-cache can create them later"),
                         Flag.bool(
                                 "uncompressed",
-                                "leaves jars and runtime uncompressed: a larger folder, but a smaller archive of it"))
+                                "leaves jars and runtime uncompressed: larger on disk, but smaller in an archive"))
                 .does(arguments -> new Assembly(new ToolArguments(arguments).upTo(0)).run(home, plugins, out));
     }
 
@@ -84,7 +84,7 @@ public final class Assembly {
         tree.stamp();
         if (!given.on("without-cache") && machine.isForeign() && !Jdk.runs(folder.resolve("runtime/bin/java"))) {
             out.println(
-                    "no AOT caches, because this machine cannot run that Java: bin/make-cache makes them" + " there");
+                    "no AOT caches, because this machine cannot run that Java: bin/make-cache creates them on the target");
         } else if (!given.on("without-cache")) {
             Jdk.run(folder.resolve("bin/make-cache").toString());
             tree.stamp();

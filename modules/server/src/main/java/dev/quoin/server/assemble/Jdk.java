@@ -18,7 +18,7 @@ record Jdk(Path home) {
         Jdk jdk = new Jdk(Path.of(System.getProperty("java.home")));
         if (!Files.isExecutable(jdk.home.resolve("bin/jlink"))) {
             throw new ConfigException("quoin assemble needs a JDK with jlink, which " + jdk.home
-                    + " has not: point JAVA_HOME at one that has");
+                    + " lacks: set JAVA_HOME to a full JDK");
         }
         return jdk;
     }

@@ -24,14 +24,14 @@ record MachineFiles(Path folder, Path java, boolean uncompressed) {
         }
         Machine machine = Machine.ofJava(java)
                 .orElseThrow(() -> new ConfigException("--java " + java + " has no Java for Linux on " + Machine.X86_64
-                        + " or " + Machine.AARCH64 + ": there is no lib/server/libjvm.so for them"));
+                        + " or " + Machine.AARCH64 + ": no matching lib/server/libjvm.so was found"));
         for (Path library : NativeLibraries.in(home.resolve("lib/native"))) {
             if (Machine.of(library).equals(Optional.of(machine))) {
                 return;
             }
         }
         throw new ConfigException("--java " + java + " is for " + machine
-                + ", and this distribution has no native libraries for it: assemble from the tree that a build leaves");
+                + ", and this distribution has no native libraries for it: run quoin assemble from a source build");
     }
 
     /**

@@ -56,7 +56,7 @@ record PartSet(List<Part> parts, boolean client) {
                 .map(kind -> "a " + kind.flag() + " (" + names(known, kind.flag() + "-") + ")")
                 .toList();
         if (!missing.isEmpty()) {
-            throw new ConfigException("these parts cannot serve: --with lacks " + String.join(", and ", missing));
+            throw new ConfigException("required parts are missing: --with lacks " + String.join(", and ", missing));
         }
     }
 

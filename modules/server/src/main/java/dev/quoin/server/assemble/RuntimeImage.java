@@ -57,7 +57,7 @@ final class RuntimeImage {
                     continue;
                 }
                 if (!Files.exists(file)) {
-                    throw new ConfigException(file + " is a link that leads nowhere: put the file there");
+                    throw new ConfigException(file + " is a broken symbolic link: replace it with the file");
                 }
                 if (Files.isDirectory(file)) {
                     Files.createDirectories(runtime.resolve(relative));

@@ -25,7 +25,7 @@ final class Sizes {
         }
         sizes.forEach((part, size) -> out.printf("%7.1f MB  %s%n", size / MEGABYTE, part));
         out.printf(
-                "%7.1f MB  in all%n",
+                "%7.1f MB  total%n",
                 sizes.values().stream().mapToLong(Long::longValue).sum() / MEGABYTE);
     }
 

@@ -67,9 +67,9 @@ final class AuditFile implements AuditOutput {
             FileChannel full = file;
             file = open();
             full.close();
-            former.tidyLater(error -> LOG.warn("former audit logs could not be tidied up", error));
+            former.tidyLater(error -> LOG.warn("failed to clean up rotated audit logs", error));
         } catch (IOException e) {
-            LOG.warn("the audit log goes on in a file that is full: {}", e.toString());
+            LOG.warn("failed to rotate the audit log; continuing in the current file: {}", e.toString());
         }
     }
 

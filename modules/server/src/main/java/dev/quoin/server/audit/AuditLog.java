@@ -43,12 +43,11 @@ public final class AuditLog implements AuditHook, AutoCloseable {
         this.output = output;
         this.lines = new AuditLines(host.clock());
         this.writer = host.startAgent("audit", INBOX, () -> {});
-        host.meters().counter("quoin_audit_records_total", "Calls of clients written to the audit log.", written::sum);
+        host.meters().counter("quoin_audit_records_total", "Client calls written to the audit log.", written::sum);
         host.meters()
                 .counter(
                         "quoin_audit_dropped_total",
-                        "Calls of clients that are missing in the audit log, because it could not be written or not so"
-                                + " fast.",
+                        "Client calls dropped from the audit log because writing failed or was too slow.",
                         dropped::sum);
     }
 
@@ -135,9 +134,9 @@ public final class AuditLog implements AuditHook, AutoCloseable {
 
     private void tellWhetherItFails(@Nullable Exception error) {
         if (error != null && !failing) {
-            LOG.warn("the audit log cannot be written; calls are missing in it until it can: {}", error.toString());
+            LOG.warn("cannot write the audit log; dropping records until writes succeed: {}", error.toString());
         } else if (error == null && failing) {
-            LOG.info("the audit log is written again");
+            LOG.info("resumed writing the audit log");
         }
         failing = error != null;
     }

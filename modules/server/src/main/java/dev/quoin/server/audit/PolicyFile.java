@@ -51,7 +51,7 @@ final class PolicyFile {
         List<Rule> rules = new ArrayList<>();
         for (NodeTuple entry : mapping(root, "the file")) {
             if (!text(entry.getKeyNode()).equals("rules")) {
-                throw wrong(entry.getKeyNode(), "unknown key " + text(entry.getKeyNode()) + "; there is only rules");
+                throw wrong(entry.getKeyNode(), "unknown key " + text(entry.getKeyNode()) + "; the only top-level key is rules");
             }
             for (Node rule : list(entry.getValueNode(), "rules")) {
                 rules.add(rule(rule));
@@ -73,7 +73,7 @@ final class PolicyFile {
         } catch (MarkedYamlEngineException e) {
             throw wrong(e.getProblemMark().map(Mark::getLine).orElse(0), String.valueOf(e.getProblem()));
         } catch (YamlEngineException e) {
-            throw new ConfigException(FLAG + path + " cannot be understood: " + e.getMessage());
+            throw new ConfigException(FLAG + path + " cannot be parsed: " + e.getMessage());
         }
     }
 
@@ -102,7 +102,7 @@ final class PolicyFile {
                 default ->
                     throw wrong(
                             entry.getKeyNode(),
-                            "unknown key " + key + "; a rule has record, methods, prefixes and users");
+                            "unknown key " + key + "; valid keys are record, methods, prefixes and users");
             }
         }
         return new Rule(records, Set.copyOf(methods), List.copyOf(prefixes), Set.copyOf(users));
@@ -117,7 +117,7 @@ final class PolicyFile {
                         || wanted.endsWith("/*") && name.startsWith(wanted.substring(0, wanted.length() - 1)))
                 .toList();
         if (found.isEmpty()) {
-            throw wrong(node, "no such method: " + wanted + "; they are called as KV/Put, Put or KV/*");
+            throw wrong(node, "no such method: " + wanted + "; use the form KV/Put, Put or KV/*");
         }
         return found;
     }
@@ -141,14 +141,14 @@ final class PolicyFile {
         if (node instanceof SequenceNode sequence && !sequence.getValue().isEmpty()) {
             return sequence.getValue();
         }
-        throw wrong(node, what + " must be a list with something in it");
+        throw wrong(node, what + " must be a non-empty list");
     }
 
     private String text(Node node) {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();
         }
-        throw wrong(node, "a text is wanted here");
+        throw wrong(node, "expected a string");
     }
 
     private ConfigException wrong(Node node, String why) {

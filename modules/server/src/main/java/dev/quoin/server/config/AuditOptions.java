@@ -49,7 +49,7 @@ public record AuditOptions(
             return new AuditOptions(target, values.text(ROTATION), policy.isEmpty() ? null : policy);
         }
         if (!policy.isEmpty()) {
-            throw new ConfigException("--" + POLICY + " says what --" + LOG + " has, which is not given");
+            throw new ConfigException("--" + POLICY + " requires --" + LOG);
         }
         return null;
     }

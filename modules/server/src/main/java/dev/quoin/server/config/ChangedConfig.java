@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats the settings that differ from their defaults. */
 public final class ChangedConfig {
-    private static final String HEAD = "# A configuration for --config-file: what differs from the defaults.\n";
+    private static final String HEAD = "# A configuration for --config-file: settings that differ from the defaults.\n";
 
     private ChangedConfig() {}
 

@@ -57,7 +57,7 @@ final class CompactionKeys {
         if (retention.matches("\\d{1,18}")) {
             return Long.parseLong(retention);
         }
-        throw unreadable(retention, "not a number of revisions, as --auto-compaction-mode=revision wants");
+        throw unreadable(retention, "not a number of revisions, as --auto-compaction-mode=revision requires");
     }
 
     private static ConfigException unreadable(String retention, String why) {

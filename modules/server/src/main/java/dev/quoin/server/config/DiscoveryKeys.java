@@ -23,7 +23,7 @@ final class DiscoveryKeys {
                         "discovery-srv-name",
                         ConfigType.TEXT,
                         "",
-                        "Suffix of the service name in DNS, to tell the clusters of a domain apart.")
+                        "Suffix of the service name in DNS, to distinguish clusters in one domain.")
                 .key(
                         TOKEN,
                         ConfigType.TEXT,
@@ -45,7 +45,7 @@ final class DiscoveryKeys {
                         ConfigType.DURATION,
                         "2s",
                         "Idle time after which a connection to a discovery endpoint is pinged.")
-                .key("discovery-keepalive-timeout", ConfigType.DURATION, "6s", "Time that such a check may take.")
+                .key("discovery-keepalive-timeout", ConfigType.DURATION, "6s", "Timeout for a keepalive ping.")
                 .key(
                         "discovery-insecure-transport",
                         ConfigType.FLAG,
@@ -72,12 +72,12 @@ final class DiscoveryKeys {
                         ConfigType.TEXT,
                         "",
                         "User at the discovery endpoints, as name or name:password.")
-                .secret("discovery-password", ConfigType.TEXT, "Password of discovery-user, if that has only the name.")
+                .secret("discovery-password", ConfigType.TEXT, "Password of discovery-user, if that flag has no password.")
                 .choice(
                         FALLBACK,
                         "exit",
                         List.of("exit", PROXY),
-                        "What to do when discovery fails; proxy, of etcd 2, is refused.");
+                        "Action if discovery fails. The etcd 2 value proxy is rejected.");
     }
 
     /** Returns the discovery source, or null if the configuration lists the members. */

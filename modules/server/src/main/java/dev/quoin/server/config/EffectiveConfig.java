@@ -52,7 +52,7 @@ public final class EffectiveConfig {
     public static String yaml(Settings settings, Collection<Provider> chosen) {
         StringBuilder text = new StringBuilder("""
                 # A configuration for --config-file. With it, the file is the only source: flags and variables are ignored.
-                # What is commented out shows the default.
+                # Commented-out lines show the defaults.
                 """);
         String owner = "";
         for (Flag flag : flags(settings, chosen)) {

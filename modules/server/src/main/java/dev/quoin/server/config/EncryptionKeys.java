@@ -31,13 +31,13 @@ public final class EncryptionKeys {
                         COMMAND,
                         ConfigType.TEXT,
                         "",
-                        "Command that prints the lines of encryption-key-file, in place of the file. /bin/sh"
-                                + " runs it at the start.")
+                        "Command that prints the lines of encryption-key-file, instead of a file. It runs in /bin/sh"
+                        + " at startup.")
                 .key(
                         ON,
                         ConfigType.FLAG,
                         "true",
-                        "With keys: true encrypts the store and the log, false decrypts them at the start.");
+                        "If keys are set, true encrypts the store and the log, and false decrypts them at startup.");
     }
 
     /**
@@ -63,7 +63,7 @@ public final class EncryptionKeys {
     /** Loads the keys from a file or a command. The unused argument must be empty. */
     public static MasterKeys keys(String file, String command) {
         if (!file.isEmpty() && !command.isEmpty()) {
-            throw new ConfigException("--" + FILE + " and --" + COMMAND + " exclude each other");
+            throw new ConfigException("--" + FILE + " and --" + COMMAND + " are mutually exclusive");
         }
         return file.isEmpty() ? KeySource.command(command) : KeySource.file(Path.of(file));
     }

@@ -26,10 +26,10 @@ public record EtcdFlag(
             return;
         }
         if (plugin != null) {
-            throw new ConfigException("flag " + shown(given) + " needs the plugin " + plugin + ", which is not there");
+            throw new ConfigException("flag " + shown(given) + " needs the plugin " + plugin + ", which is not installed");
         }
         throw new ConfigException("flag " + shown(given)
-                + " belongs to the discovery of etcd 2, which etcd 3.7 no longer has: use --discovery-token and"
+                + " is for v2 discovery, which etcd 3.7 removed: use --discovery-token and"
                 + " --discovery-endpoints");
     }
 

@@ -39,7 +39,7 @@ public final class FlagTable {
             // Providers of different kinds may share a name, and then they share the keys that they both declare.
             if (other != null && !other.owner().equals(provider.name())) {
                 throw new ConfigException("provider " + provider.name() + " has a key " + key.name() + ", but --"
-                        + flag.name() + " is taken by "
+                        + flag.name() + " is already defined by "
                         + (other.owner().isEmpty() ? "the node" : "provider " + other.owner()));
             }
         }

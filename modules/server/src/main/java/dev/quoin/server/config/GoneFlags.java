@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
  * work, and each one that is given is explained in the log.
  */
 final class GoneFlags {
-    private static final String NO_PROXY = "there is no proxy of etcd 2";
+    private static final String NO_PROXY = "the etcd v2 proxy is not supported";
     private static final String V2 =
-            "the plugin v2 serves the API of etcd 2, where it is chosen (docs/compatibility.md)";
+            "select the v2 plugin to serve the etcd v2 API (docs/compatibility.md)";
 
     private static final Map<String, GoneFlag> FLAGS = new HashMap<>();
 
     static {
-        accepted("debug", true, "--log-level says what is logged");
+        accepted("debug", true, "use --log-level");
         accepted("enable-v2", true, V2);
         accepted("experimental-enable-v2v3", false, V2);
-        accepted("log-output", false, "--log-outputs says where logs go");
-        accepted("log-package-levels", false, "--log-level holds for all packages");
-        accepted("next-cluster-version-compatible", true, "members of neighbouring versions work together anyway");
+        accepted("log-output", false, "use --log-outputs");
+        accepted("log-package-levels", false, "--log-level applies to all packages");
+        accepted("next-cluster-version-compatible", true, "members of adjacent versions are always compatible");
         only("proxy", "off", NO_PROXY);
         only("ca-file", "", "use --trusted-ca-file and --client-cert-auth");
         only("peer-ca-file", "", "use --peer-trusted-ca-file and --peer-client-cert-auth");
@@ -47,7 +47,7 @@ final class GoneFlags {
                 "snapshot",
                 "v",
                 "vv")) {
-            accepted(name, true, "it is a flag of etcd 2, which etcd 3 ignores too");
+            accepted(name, true, "this is an etcd 2 flag, which etcd 3 also ignores");
         }
     }
 

@@ -9,14 +9,14 @@ public final class Help {
     private static final String HEAD = """
             Usage:
               quoin [flags]              run a node
-              quoin plugins [NAME]       list the plugins with their flags, or tell about one of them; --json
+              quoin plugins [NAME]       list the plugins with their flags, or describe one; --json
               quoin config [flags]       print the configuration of a node with these flags; --changed, --check, --yaml
-              quoin assemble ...         make a distribution with only some parts; --help says more
+              quoin assemble ...         build a distribution with selected parts; see its --help
               quoin utl migrate ...      move a stopped member's data to another backend
               quoin utl log dump ...     print a member's log
               quoin utl --help           list all tools for a member's data
               quoin --version            print the versions
-              quoin --help               print the flags that most nodes need
+              quoin --help               print the common flags
               quoin --help all           print every flag
 
             A flag is written --x=y, --x y or -x=y. The variables QUOIN_SOME_FLAG and ETCD_SOME_FLAG set --some-flag too, and so
@@ -27,20 +27,20 @@ public final class Help {
     public static final String PLUGINS = """
             Usage:
               quoin plugins              list all plugins with their capabilities and flags
-              quoin plugins NAME         tell about one plugin: what it is, how to choose it, its flags
-              quoin plugins [NAME] --json    the same for programs
+              quoin plugins NAME         describe one plugin: its purpose, how to select it, and its flags
+              quoin plugins [NAME] --json    print the same as JSON
             """;
 
     /** The help for {@code quoin config}. */
     public static final String CONFIG = """
             Usage:
-              quoin config [flags]             print each key of a node with these flags, its value, and where that comes from
+              quoin config [flags]             print every setting with its value and its source
               quoin config --changed [flags]   print only the keys whose values differ from their defaults
-              quoin config --yaml [flags]      print the configuration as a file for --config-file; with --changed only what differs
-              quoin config --check [flags]     check certificates, keys, policies and the data directory as a start does, and
-                                               print what a start would refuse
+              quoin config --yaml [flags]      print the configuration as a file for --config-file; can be used with --changed
+              quoin config --check [flags]     check certificates, keys, policies and the data directory, and
+                                               report errors that would prevent startup
 
-            The flags are those of a node: quoin --help all lists them. Variables and --config-file apply as they do to a node.
+            This command takes the server's flags (see quoin --help all), environment variables and --config-file.
             """;
 
     private Help() {}

@@ -13,7 +13,7 @@ record MainFlags(String subject, List<String> names) {
                             "advertise-client-urls",
                             "listen-peer-urls",
                             "initial-advertise-peer-urls")),
-            new MainFlags("The cluster that it founds or joins", List.of("initial-cluster", "initial-cluster-state")),
+            new MainFlags("Cluster bootstrap", List.of("initial-cluster", "initial-cluster-state")),
             new MainFlags("Storage", List.of("backend", "quota-backend-bytes", "auto-compaction-retention")),
             new MainFlags(
                     "TLS",

@@ -65,8 +65,8 @@ public final class MemoryBudget {
     public void check(ConfigValues node) {
         if (node.isGiven(NodeKeys.MEMORY) && node.number(NodeKeys.MEMORY) != all) {
             throw new ConfigException("--memory is " + ConfigType.bytes(node.number(NodeKeys.MEMORY))
-                    + ", but java was started for " + (all == 0 ? "no budget" : ConfigType.bytes(all))
-                    + ": give it to bin/quoin as a flag, as QUOIN_MEMORY, or in a line \"memory: SIZE\" of the"
+                    + ", but the JVM was sized for " + (all == 0 ? "no budget" : ConfigType.bytes(all))
+                    + ": pass it to bin/quoin as a flag, as QUOIN_MEMORY, or in a line \"memory: SIZE\" of the"
                     + " configuration file");
         }
     }
@@ -83,7 +83,7 @@ public final class MemoryBudget {
         }
         StringBuilder text = new StringBuilder("%nmemory: %s%n".formatted(text()));
         parts.forEach((part, bytes) -> row(text, name(part), bytes, explain(part)));
-        row(text, "jvm", machine, "java itself: classes, compiled code, threads");
+        row(text, "jvm", machine, "JVM overhead: classes, compiled code, threads");
         return text.toString();
     }
 
@@ -97,10 +97,10 @@ public final class MemoryBudget {
 
     private static String explain(MemoryPart part) {
         return switch (part) {
-            case HEAP -> "java's heap: requests, watches, leases, the newest log";
+            case HEAP -> "Java heap: requests, watches, leases, recent log entries";
             case STORE -> "the backend's cache, with its memtables";
-            case MESSAGES -> "requests and small answers on their way";
-            case ANSWERS -> "large answers on their way";
+            case MESSAGES -> "in-flight requests and small responses";
+            case ANSWERS -> "in-flight large responses";
         };
     }
 }

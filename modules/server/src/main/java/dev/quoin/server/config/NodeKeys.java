@@ -45,7 +45,7 @@ public final class NodeKeys {
 
     private static void member(ConfigSpec.Builder spec) {
         spec.key("name", ConfigType.TEXT, "default", "Human-readable name of this member.")
-                .key("data-dir", ConfigType.TEXT, null, "Data directory; ${name}.quoin unless given.")
+                .key("data-dir", ConfigType.TEXT, null, "Data directory. Default: ${name}.quoin.")
                 .key(
                         "wal-dir",
                         ConfigType.TEXT,
@@ -79,14 +79,14 @@ public final class NodeKeys {
                         "store-sync-bytes",
                         ConfigType.BYTES,
                         "16MiB",
-                        "Bytes of requests after which the store is synced to disk. A restart applies the"
-                                + " requests since the last sync again: under load up to four times as many bytes.",
+                        "Bytes of requests after which the store is synced to disk. A restart replays the"
+                        + " requests since the last sync, up to 4 times this size under load.",
                         ConfigRange.atLeast("1"))
                 .key(
                         "unsafe-no-fsync",
                         ConfigType.FLAG,
                         "false",
-                        "Do not wait for the log to reach the disk. Unsafe: when the machine fails, acknowledged"
+                        "Do not wait for the log to reach the disk. Unsafe: if the machine fails, acknowledged"
                                 + " writes are lost.")
                 .key(
                         "heartbeat-interval",
@@ -104,7 +104,7 @@ public final class NodeKeys {
                         "initial-election-tick-advance",
                         ConfigType.FLAG,
                         "true",
-                        "Campaign soon after a start instead of after a whole election timeout.")
+                        "Campaign soon after startup instead of waiting a full election timeout.")
                 .key(
                         "listen-peer-urls",
                         ConfigType.LIST,
@@ -115,12 +115,12 @@ public final class NodeKeys {
                         "listen-client-http-urls",
                         ConfigType.LIST,
                         null,
-                        "URLs that serve HTTP to clients. Those of listen-client-urls then serve no HTTP.")
+                        "URLs that serve HTTP to clients. If set, listen-client-urls serves no HTTP.")
                 .key(
                         "listen-metrics-urls",
                         ConfigType.LIST,
                         null,
-                        "Further URLs that serve only metrics and health checks.")
+                        "Additional URLs that serve only metrics and health checks.")
                 .key(
                         "config-file",
                         ConfigType.TEXT,
@@ -150,7 +150,7 @@ public final class NodeKeys {
                         "max-concurrent-streams",
                         ConfigType.INTEGER,
                         "4294967295",
-                        "Streams that a client may have open at a time.",
+                        "Maximum number of concurrent streams per client.",
                         ConfigRange.between("1", "4294967295"))
                 .key(
                         "grpc-keepalive-min-time",
@@ -162,7 +162,7 @@ public final class NodeKeys {
                         ConfigType.DURATION,
                         "2h",
                         "Interval at which the server pings clients; 0 for never.")
-                .key("grpc-keepalive-timeout", ConfigType.DURATION, "20s", "Time to wait for the answer to a ping.")
+                .key("grpc-keepalive-timeout", ConfigType.DURATION, "20s", "Time to wait for a ping response.")
                 .key(
                         "watch-progress-notify-interval",
                         ConfigType.DURATION,
@@ -186,18 +186,18 @@ public final class NodeKeys {
                         "initial-cluster",
                         ConfigType.TEXT,
                         "default=http://localhost:2380",
-                        "Members of the cluster that this member founds or joins, as name=url,name=url.");
+                        "Members of the cluster to bootstrap or join, as name=url,name=url.");
         DiscoveryKeys.addTo(spec);
         spec.choice(
                         "initial-cluster-state",
                         "new",
                         List.of("new", "existing"),
-                        "new: found a cluster. existing: join one.")
+                        "new bootstraps a cluster; existing joins a running one.")
                 .key(
                         "initial-cluster-token",
                         ConfigType.TEXT,
                         "etcd-cluster",
-                        "Tells clusters apart that are founded with the same URLs.")
+                        "Token that distinguishes clusters bootstrapped with the same URLs.")
                 .key(
                         "force-new-cluster",
                         ConfigType.FLAG,
@@ -208,7 +208,7 @@ public final class NodeKeys {
                         "max-learners",
                         ConfigType.INTEGER,
                         "1",
-                        "Most learners that the cluster may have.",
+                        "Maximum number of learners in the cluster.",
                         ConfigRange.between("0", "2147483647"))
                 .key(
                         "strict-reconfig-check",
@@ -230,7 +230,7 @@ public final class NodeKeys {
                         "feature-gates",
                         ConfigType.TEXT,
                         "",
-                        "Features to switch, as name=true,name=false. On by default: CompactHashCheck,"
+                        "Features to enable or disable, as name=true,name=false. On by default: CompactHashCheck,"
                                 + " FastLeaseKeepAlive, PriorityRequest. Off: InitialCorruptCheck.");
     }
 
@@ -239,7 +239,7 @@ public final class NodeKeys {
                         "auth-token",
                         ConfigType.TEXT,
                         "simple",
-                        "Kind of tokens for users: simple, or"
+                        "Type of authentication token: simple, or"
                                 + " jwt,sign-method=...,pub-key=...,priv-key=...,ttl=5m.")
                 .key(
                         "auth-token-ttl",
@@ -261,7 +261,7 @@ public final class NodeKeys {
                         "log",
                         ConfigType.TEXT,
                         null,
-                        "The log that a database or a message broker keeps, for --consensus=shared-log.")
+                        "External log (a database or message broker) for --consensus=shared-log.")
                 .key(
                         "transport",
                         ConfigType.LIST,
@@ -276,7 +276,7 @@ public final class NodeKeys {
                         PLUGIN_DIR,
                         ConfigType.TEXT,
                         defaults.get(PLUGIN_DIR),
-                        "Folder with further plugins, for a read-only distribution.")
+                        "Additional plugin directory, for a read-only distribution.")
                 .key(
                         "auth",
                         ConfigType.LIST,
@@ -286,7 +286,7 @@ public final class NodeKeys {
     }
 
     private static void logging(ConfigSpec.Builder spec) {
-        spec.choice("logger", LOGGER, List.of(LOGGER), "Logger of etcd; zap is the only value.")
+        spec.choice("logger", LOGGER, List.of(LOGGER), "Accepted for etcd compatibility; zap is the only value.")
                 .choice(
                         "log-level",
                         "info",
@@ -296,7 +296,7 @@ public final class NodeKeys {
                         "log-format",
                         "json",
                         List.of("json", "console"),
-                        "Format of log lines: JSON, or text for people.")
+                        "Format of log lines: JSON or human-readable text.")
                 .key(
                         "log-outputs",
                         ConfigType.LIST,

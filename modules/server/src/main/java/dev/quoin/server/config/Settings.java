@@ -185,7 +185,7 @@ public final class Settings {
     public void requireTaken(String key, Provider provider) {
         if (texts.containsKey(key) && provider.configSpec().key(key).isEmpty()) {
             throw new ConfigException(
-                    "--" + key + " has no effect with " + provider.name() + ", which does not know it");
+                    "--" + key + " has no effect with " + provider.name() + ", which does not support it");
         }
     }
 
@@ -201,7 +201,7 @@ public final class Settings {
             Flag flag = table.find(name);
             if (flag != null && !flag.owner().isEmpty() && !names.contains(flag.owner())) {
                 throw new ConfigException("--" + name + " is given, but its plugin " + flag.owner()
-                        + " is not chosen; chosen are " + String.join(", ", names));
+                        + " is not selected; selected plugins: " + String.join(", ", names));
             }
         }
     }

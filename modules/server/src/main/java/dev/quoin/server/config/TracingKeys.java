@@ -30,7 +30,7 @@ public final class TracingKeys {
                         "distributed-tracing-sampling-rate",
                         ConfigType.INTEGER,
                         "0",
-                        "Calls per million to trace although the client sent no trace context.");
+                        "Calls per million to trace even if the client sent no trace context.");
     }
 
     /** Returns the provider's name, or null if tracing is disabled. */

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WithoutEffect {
     private static final String NO_BBOLT = "the store is not a bbolt file";
-    private static final String OWN_TIMEOUTS = "the links between members have time limits of their own";
-    private static final String OWN_PACE = "a compaction steps aside for writes by itself";
-    private static final String PLAIN_SOCKETS = "listening sockets are opened the usual way";
+    private static final String OWN_TIMEOUTS = "peer connections have their own timeouts";
+    private static final String OWN_PACE = "compaction yields to writes automatically";
+    private static final String PLAIN_SOCKETS = "listening sockets use the default socket options";
 
     private static final Map<String, Key> KEYS = new LinkedHashMap<>();
 
@@ -23,18 +23,18 @@ public final class WithoutEffect {
         key("backend-batch-interval", ConfigType.DURATION, null, NO_BBOLT);
         key("backend-batch-limit", ConfigType.INTEGER, "0", NO_BBOLT);
         key("backend-bbolt-freelist-type", ConfigType.TEXT, "map", NO_BBOLT);
-        key("bootstrap-defrag-threshold-megabytes", ConfigType.INTEGER, null, "no start defragments the store");
+        key("bootstrap-defrag-threshold-megabytes", ConfigType.INTEGER, null, "the store is never defragmented at startup");
         key("compaction-batch-limit", ConfigType.INTEGER, "1000", OWN_PACE);
         key("compaction-sleep-interval", ConfigType.DURATION, null, OWN_PACE);
-        key("downgrade-check-time", ConfigType.DURATION, null, "a cluster does not downgrade by itself");
-        key("max-snapshots", ConfigType.INTEGER, "5", "a member keeps one state, in its store");
+        key("downgrade-check-time", ConfigType.DURATION, null, "clusters do not downgrade automatically");
+        key("max-snapshots", ConfigType.INTEGER, "5", "a member keeps no snapshot files, only its store");
         key("memory-mlock", ConfigType.FLAG, null, "memory is not locked");
-        key("pre-vote", ConfigType.FLAG, "true", "members always ask whether they could win before they ask for votes");
+        key("pre-vote", ConfigType.FLAG, "true", "pre-vote is always enabled");
         key("raft-read-timeout", ConfigType.DURATION, "5s", OWN_TIMEOUTS);
         key("raft-write-timeout", ConfigType.DURATION, "5s", OWN_TIMEOUTS);
         key("socket-reuse-address", ConfigType.FLAG, "false", PLAIN_SOCKETS);
         key("socket-reuse-port", ConfigType.FLAG, "false", PLAIN_SOCKETS);
-        key("v2-deprecation", ConfigType.TEXT, "write-only", "there is no store of version 2");
+        key("v2-deprecation", ConfigType.TEXT, "write-only", "there is no v2 store");
     }
 
     private WithoutEffect() {}
@@ -48,7 +48,7 @@ public final class WithoutEffect {
     /** Adds the keys to those of a node. */
     static void addTo(ConfigSpec.Builder spec) {
         KEYS.forEach((name, key) -> spec.key(
-                name, key.type, key.defaultText, "Accepted for etcd's sake, without effect: " + key.reason + "."));
+                name, key.type, key.defaultText, "Accepted for etcd compatibility, but has no effect: " + key.reason + "."));
     }
 
     /** Returns why a flag has no effect, or null for a flag that has one. */

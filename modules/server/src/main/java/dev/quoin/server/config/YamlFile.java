@@ -54,7 +54,7 @@ final class YamlFile {
 
     private @Nullable Object value(Node node) {
         if (node.isRecursive()) {
-            throw wrong(node.getStartMark().orElse(null), "what stands here contains itself");
+            throw wrong(node.getStartMark().orElse(null), "this value refers to itself");
         }
         if (node instanceof ScalarNode scalar) {
             return isNull(scalar) ? null : scalar.getValue();
@@ -91,7 +91,7 @@ final class YamlFile {
 
     private ConfigException wrong(@Nullable Mark mark, @Nullable String why) {
         String line = mark == null ? "" : " in line " + (mark.getLine() + 1);
-        return new ConfigException("configuration file " + file + " cannot be understood" + line + ": "
+        return new ConfigException("configuration file " + file + " cannot be parsed" + line + ": "
                 + String.valueOf(why).strip().replaceAll("\\s*\\R\\s*", "; "));
     }
 }

@@ -70,7 +70,7 @@ public final class DataDirectory implements AutoCloseable {
         }
         return identity(path)
                 .orElseThrow(() -> new ConfigException(
-                        path + " is not a data directory of Quoin: it has no " + Path.of(MEMBER, IDENTITY)));
+                        path + " is not a Quoin data directory: it has no " + Path.of(MEMBER, IDENTITY)));
     }
 
     /**

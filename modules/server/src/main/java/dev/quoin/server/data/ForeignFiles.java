@@ -50,7 +50,7 @@ final class ForeignFiles {
         if (Files.exists(member.resolve("snap")) || names.contains("proxy")) {
             throw new ConfigException("data directory " + path + " belongs to etcd (it has "
                     + (names.contains("proxy") ? "proxy" : "member/snap")
-                    + "): choose another --data-dir, or bring its data in with quoinutl import --from-etcd");
+                    + "): choose another --data-dir, or import its data with quoinutl import --from-etcd");
         }
         List<String> data = new ArrayList<>();
         for (String name : names) {

@@ -38,7 +38,7 @@ public final class Guard {
                     .findFirst();
             if (foreign.isPresent()) {
                 throw new ConfigException(what + " " + log + " belongs to etcd (it has " + foreign.get()
-                        + "): choose another, or bring etcd's data in with quoinutl import --from-etcd");
+                        + "): choose another, or import etcd's data with quoinutl import --from-etcd");
             }
         } catch (IOException e) {
             throw Folders.cannotAccess(what, log, e);
@@ -59,7 +59,7 @@ public final class Guard {
             channel.force(true);
             Folders.sync(log);
         } catch (IOException e) {
-            throw Folders.cannotAccess("log folder", log, e);
+            throw Folders.cannotAccess("log directory", log, e);
         }
     }
 

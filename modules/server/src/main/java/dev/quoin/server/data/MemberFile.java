@@ -50,13 +50,13 @@ public record MemberFile(MemberIdentity identity, String backend, String consens
         Integer format = format(text);
         if (format != null && format > FORMAT) {
             throw new ConfigException(
-                    file + " is of format " + format + ", which a later Quoin wrote; this one reads format " + FORMAT);
+                    file + " has format " + format + ", written by a newer Quoin; this version reads format " + FORMAT);
         }
         int end = text.lastIndexOf(CHECKSUM);
         if (format == null
                 || end < 0
                 || !text.substring(end).equals(CHECKSUM + checksum(text.substring(0, end)) + "\n")) {
-            throw damaged(file, "its checksum does not fit");
+            throw damaged(file, "its checksum does not match");
         }
         return fields(file, text.substring(0, end));
     }

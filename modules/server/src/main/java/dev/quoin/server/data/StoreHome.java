@@ -83,7 +83,7 @@ public final class StoreHome implements BackendHome {
 
     /** A crash at any moment leaves the old store, or the new one. */
     private StorageBackend rewrite(StorageBackend old) throws IOException {
-        LOG.atInfo().addKeyValue("path", store(current)).log("writing the store again, because its encryption changes");
+        LOG.atInfo().addKeyValue("path", store(current)).log("rewriting the store because its encryption settings changed");
         Staged fresh = stage();
         try {
             long rows = StoreCopy.copy(old, fresh.backend());
@@ -92,7 +92,7 @@ public final class StoreHome implements BackendHome {
             LOG.atInfo()
                     .addKeyValue("path", store(current))
                     .addKeyValue("rows", rows)
-                    .log("wrote the store again");
+                    .log("finished rewriting the store");
         } catch (IOException | RuntimeException e) {
             fresh.backend().close();
             old.close();
@@ -151,7 +151,7 @@ public final class StoreHome implements BackendHome {
         try {
             return new Filling(current + 1);
         } catch (IOException e) {
-            throw new ConfigException("cannot make room for a snapshot in " + folder + ": " + e.getMessage());
+            throw new ConfigException("cannot prepare a directory for a snapshot in " + folder + ": " + e.getMessage());
         }
     }
 
@@ -167,7 +167,7 @@ public final class StoreHome implements BackendHome {
                 LOG.atWarn()
                         .addKeyValue("path", store(number))
                         .addKeyValue("error", String.valueOf(e.getMessage()))
-                        .log("cannot remove a store that was replaced; the next start does");
+                        .log("cannot remove a replaced store; will retry at the next startup");
             }
         }
     }

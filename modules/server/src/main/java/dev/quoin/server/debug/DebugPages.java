@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class DebugPages implements Pages {
     private static final String INDEX = """
             /debug/vars                  settings, memory and the state of consensus, as JSON
-            /debug/threads               every thread and what it does
-            /debug/recording?seconds=10  a recording by Java's flight recorder, for jfr or JDK Mission Control
+            /debug/threads               thread dump
+            /debug/recording?seconds=10  Java Flight Recorder profile, for jfr or JDK Mission Control
             """;
 
     private final Map<String, PageHandler> pages;
@@ -43,7 +43,7 @@ public final class DebugPages implements Pages {
             if (!request.method().equals("GET")) {
                 answer.accept(Page.onlyAllowed("GET"));
             } else if (!agent.offer(() -> answer.accept(page.get()))) {
-                answer.accept(Page.error(503, "too many requests for this page wait"));
+                answer.accept(Page.error(503, "too many pending requests for this endpoint"));
             }
         };
     }

@@ -39,10 +39,10 @@ final class RecordingPage implements PageHandler {
         } else if (seconds < 1) {
             answer.accept(Page.error(400, "seconds must be a whole number from 1 to " + MAX_SECONDS));
         } else if (!underWay.compareAndSet(false, true)) {
-            answer.accept(Page.error(503, "a recording is under way"));
+            answer.accept(Page.error(503, "a recording is already in progress"));
         } else if (!agent.offer(() -> record(seconds, answer))) {
             underWay.set(false);
-            answer.accept(Page.error(503, "too many requests for this page wait"));
+            answer.accept(Page.error(503, "too many pending requests for this endpoint"));
         }
     }
 

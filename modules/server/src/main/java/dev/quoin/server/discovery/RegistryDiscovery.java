@@ -39,7 +39,7 @@ public final class RegistryDiscovery {
                 .log("bootstrapping cluster using v3 discovery");
         ToolProvider tool = Tools.find(home.resolve("lib/ctl"), TOOL)
                 .orElseThrow(() -> new ConfigException("--discovery-endpoints needs quoinctl, which this distribution"
-                        + " does not hold: assemble one with the part quoinctl"));
+                        + " does not include: add the quoinctl part with quoin assemble"));
         StringWriter found = new StringWriter();
         StringWriter failure = new StringWriter();
         int code = tool.run(

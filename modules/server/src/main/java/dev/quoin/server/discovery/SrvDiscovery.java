@@ -121,7 +121,7 @@ public final class SrvDiscovery {
                     .findFirst()
                     .orElse(null);
         } catch (UnknownHostException e) {
-            LOG.atWarn().addKeyValue("host", target.host()).log("a member found in DNS has no address there");
+            LOG.atWarn().addKeyValue("host", target.host()).log("cannot resolve a member found in DNS");
             return null;
         }
     }

@@ -114,9 +114,9 @@ public final class ThreadHost implements Host {
         try {
             String line = cause == null ? null : blame.line(cause);
             if (line == null) {
-                LOG.error("ending the process: {}", reason, cause);
+                LOG.error("exiting after a fatal error: {}", reason, cause);
             } else {
-                LOG.error("ending the process: {}", line);
+                LOG.error("exiting after a fatal error: {}", line);
             }
         } finally {
             halt.accept(FATAL_EXIT_CODE);

@@ -44,9 +44,9 @@ final class Rotation extends RollingPolicyBase {
         try {
             former.add();
         } catch (IOException e) {
-            throw new RolloverFailure("cannot put the log file aside", e);
+            throw new RolloverFailure("cannot rotate the log file", e);
         }
-        former.tidyLater(error -> addWarn("former log files could not be tidied up", error));
+        former.tidyLater(error -> addWarn("failed to clean up rotated log files", error));
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class MetricsPage implements PageHandler {
         }
         String accept = request.headers().apply("accept");
         if (!agent.offer(() -> answer.accept(page(accept)))) {
-            answer.accept(Page.error(503, "too many requests for metrics wait"));
+            answer.accept(Page.error(503, "too many pending metrics requests"));
         }
     }
 

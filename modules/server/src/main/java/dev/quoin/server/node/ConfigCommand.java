@@ -41,7 +41,7 @@ public final class ConfigCommand {
             return;
         }
         if (arguments.contains(CHECK) && arguments.contains(CHANGED)) {
-            throw new UsageException(CHECK + " and " + CHANGED + " exclude each other");
+            throw new UsageException(CHECK + " and " + CHANGED + " are mutually exclusive");
         }
         try {
             NodeOptions options = NodeOptions.of(settings.node());
@@ -55,7 +55,7 @@ public final class ConfigCommand {
             PluginFolders.requireSeen(complete.node());
             if (arguments.contains(CHECK)) {
                 new StartCheck(options, complete, providers).run();
-                out.println("a node can be configured like this");
+                out.println("configuration is valid");
             } else {
                 show(options, complete, providers.all(), arguments, out);
             }

@@ -75,9 +75,9 @@ public final class EmbeddedNode implements AutoCloseable {
     private static void requireNativeAccess(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof IllegalCallerException) {
-                throw new ConfigException("java refuses native code (" + cause.getMessage()
+                throw new ConfigException("the JVM denied native access (" + cause.getMessage()
                         + "): start it with --enable-native-access=ALL-UNNAMED, or with the names of the modules that"
-                        + " use it where they are on the module path");
+                        + " use it if they are on the module path");
             }
         }
     }
@@ -86,7 +86,7 @@ public final class EmbeddedNode implements AutoCloseable {
         ConfigValues values = settings.node();
         NodeOptions options = NodeOptions.of(values);
         if (options.joining().source() != null) {
-            throw new ConfigException("a node in another program finds its cluster by --initial-cluster alone");
+            throw new ConfigException("an embedded node does not support discovery: use --initial-cluster");
         }
         MemoryBudget.ofLauncher().check(values);
         Providers providers =
@@ -95,7 +95,7 @@ public final class EmbeddedNode implements AutoCloseable {
         StartLog.write(settings, options);
         IDLE.stream()
                 .filter(values::isGiven)
-                .forEach(name -> StartLog.withoutEffect(name, "the program that the node runs in sets up logging"));
+                .forEach(name -> StartLog.withoutEffect(name, "the embedding application configures logging"));
         return NodeAssembly.start(options, settings, providers, around);
     }
 

@@ -81,7 +81,7 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long li
 
     private static Path log(NodeOptions options, DataDirectory directory) {
         if (options.identity().walDir() == null) {
-            Guard.requireNotEtcds("log folder", directory.log());
+            Guard.requireNotEtcds("log directory", directory.log());
             return directory.log();
         }
         try {

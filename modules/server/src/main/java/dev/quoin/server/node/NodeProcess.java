@@ -93,7 +93,7 @@ public final class NodeProcess {
             return options;
         }
         if (DataDirectory.isInUse(options.identity().dataDir(), log)) {
-            LOG.atInfo().addKeyValue("wal-dir", log).log("discovery is left out, since this member has data");
+            LOG.atInfo().addKeyValue("wal-dir", log).log("skipping discovery because this member already has data");
             return options;
         }
         return options.withCluster(

@@ -21,7 +21,7 @@ final class ServerMetrics {
                 () -> values(prefixes, KeyPrefixes.Count::requests));
         meters.changing(
                 "quoin_key_prefix_bytes_total",
-                "Bytes of requests for keys with the busiest prefixes, and of their answers.",
+                "Bytes of requests for keys with the busiest prefixes, and of their responses.",
                 "prefix",
                 () -> values(prefixes, KeyPrefixes.Count::bytes));
     }

@@ -53,7 +53,7 @@ final class ServiceManager {
             LOG.atWarn()
                     .addKeyValue("socket", socket)
                     .addKeyValue("state", state)
-                    .log("systemd cannot be told of the node's state");
+                    .log("failed to notify systemd");
         }
     }
 

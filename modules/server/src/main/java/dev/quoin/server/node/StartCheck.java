@@ -72,7 +72,7 @@ final class StartCheck {
                 authenticator.close();
             }
         } catch (IOException e) {
-            throw new ConfigException("cannot make a temporary folder: " + e.getMessage());
+            throw new ConfigException("cannot create a temporary directory: " + e.getMessage());
         } finally {
             if (folder != null) {
                 remove(folder);
@@ -87,7 +87,7 @@ final class StartCheck {
                 Files.delete(file);
             }
         } catch (IOException e) {
-            throw new ConfigException("cannot remove the temporary folder " + folder + ": " + e.getMessage());
+            throw new ConfigException("cannot remove the temporary directory " + folder + ": " + e.getMessage());
         }
     }
 

@@ -31,7 +31,7 @@ final class StartLog {
         }
         if (options.durability().unsafeNoFsync()) {
             LOG.warn(
-                    "the log is not made durable (--unsafe-no-fsync): acknowledged data is lost when the machine fails");
+                    "fsync is disabled (--unsafe-no-fsync): acknowledged writes are lost if the machine fails");
         }
         start(options);
     }

@@ -31,10 +31,10 @@ record ApiVersion(int major, int minor) {
         }
         boolean newer = built.get().isAfter(ours.get());
         throw new ConfigException("plugin " + plugin + " cannot be used: it was built for version " + built.get()
-                + " of the api, and this is " + ours.get()
+                + " of the API, but this Quoin provides " + ours.get()
                 + (newer
-                        ? ": take a newer Quoin, or an older version of the plugin"
-                        : ": take a newer version of the plugin"));
+                        ? ": use a newer Quoin, or an older version of the plugin"
+                        : ": use a newer version of the plugin"));
     }
 
     private static Optional<ApiVersion> parse(String text) {

@@ -30,7 +30,7 @@ public record FoundProvider(Kind kind, Provider provider, String name, String mo
         }
         if (!name.matches("[a-z0-9-]+")) {
             throw new ConfigException(
-                    "plugin " + where + ": \"" + name + "\" is not a plugin name, which consists of a-z, 0-9 and -");
+                    "plugin " + where + ": \"" + name + "\" is not a valid plugin name: use only a-z, 0-9 and -");
         }
         return new FoundProvider(
                 kind,

@@ -202,7 +202,7 @@ public final class PluginCatalog {
     private static void requireDistinct(FoundProvider one, FoundProvider other) {
         boolean apart = !one.where().equals(other.where());
         if (apart && one.inModule() && one.module().equals(other.module())) {
-            throw new ConfigException("module " + one.module() + " is there twice: " + one.where() + " and "
+            throw new ConfigException("module " + one.module() + " was found twice: " + one.where() + " and "
                     + other.where() + ": remove one");
         }
         if (one.kind() == other.kind() && one.name().equals(other.name())) {

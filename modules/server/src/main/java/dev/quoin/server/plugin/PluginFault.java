@@ -7,7 +7,7 @@ import java.util.ServiceConfigurationError;
 /** Builds a one-line error that describes a plugin failure and its remedy. */
 final class PluginFault {
     private static final String OTHER_API =
-            "it does not fit this version of Quoin: take a version of the plugin that was built for it";
+            "it is incompatible with this version of Quoin: use a version of the plugin that was built for it";
 
     private PluginFault() {}
 
@@ -23,18 +23,18 @@ final class PluginFault {
         }
         return switch (thrown) {
             case UnsatisfiedLinkError library ->
-                "a native library is not loaded: " + line(library) + ": put one for " + System.getProperty("os.name")
+                "cannot load a native library: " + line(library) + ": put one for " + System.getProperty("os.name")
                         + " on " + System.getProperty("os.arch") + " where the plugin looks for it";
             // Its other message, "Could not initialize class", hides a failure that was thrown before.
             case NoClassDefFoundError missing
             when line(missing).indexOf(' ') < 0 ->
                 "class " + line(missing).replace('/', '.')
-                        + " is missing: put the jar that has it into the plugin's folder";
+                        + " is missing: add the jar that contains it to the plugin's directory";
             case IncompatibleClassChangeError other -> line(other) + ": " + OTHER_API;
             case ServiceConfigurationError listed -> line(listed);
             default ->
                 "it failed with " + thrown.getClass().getName() + ": " + line(thrown)
-                        + ": remove it, or ask who made it";
+                        + ": remove it, or contact its vendor";
         };
     }
 

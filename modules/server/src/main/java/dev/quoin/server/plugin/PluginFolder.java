@@ -28,7 +28,7 @@ record PluginFolder(Path path, List<Path> jars) {
                     path,
                     files.filter(f -> f.toString().endsWith(".jar")).sorted().toList());
         } catch (IOException e) {
-            throw new ConfigException("plugin folder " + path + " cannot be read: " + e);
+            throw new ConfigException("plugin directory " + path + " cannot be read: " + e);
         }
     }
 
@@ -51,13 +51,13 @@ record PluginFolder(Path path, List<Path> jars) {
     /** Detects an incomplete copy, which would otherwise look like a plugin without providers. */
     private void requireWhole() {
         if (jars.isEmpty()) {
-            throw new ConfigException("plugin " + path + " holds no jar: put the plugin's jars there, or remove it");
+            throw new ConfigException("plugin " + path + " contains no jar: put the plugin's jars there, or remove it");
         }
         for (Path jar : jars) {
             try (JarFile file = new JarFile(jar.toFile())) {
                 file.size();
             } catch (IOException e) {
-                throw new ConfigException("plugin " + path + ": " + jar.getFileName() + " is not a whole jar ("
+                throw new ConfigException("plugin " + path + ": " + jar.getFileName() + " is not a valid jar ("
                         + e.getMessage() + "): copy it again");
             }
         }

@@ -32,7 +32,7 @@ public record PluginFolders(List<Path> folders) {
         }
         Path folder = Path.of(other).toAbsolutePath().normalize();
         if (!Files.isDirectory(folder)) {
-            throw new ConfigException("there is no plugin folder " + folder + ": make it, or leave --plugin-dir out");
+            throw new ConfigException("there is no plugin directory " + folder + ": create it or omit --plugin-dir");
         }
         return new PluginFolders(List.of(own, folder));
     }
@@ -46,7 +46,7 @@ public record PluginFolders(List<Path> folders) {
         String given = node.optionalText(NodeKeys.PLUGIN_DIR).orElse("");
         if (node.isGiven(NodeKeys.PLUGIN_DIR) && !given.equals(System.getProperty(OTHER, ""))) {
             throw new ConfigException("--plugin-dir is " + given
-                    + ", but its plugins were not loaded: give it to bin/quoin as a flag, as QUOIN_PLUGIN_DIR, or in a"
+                    + ", but its plugins were not loaded: pass it to bin/quoin as a flag, as QUOIN_PLUGIN_DIR, or in a"
                     + " line \"plugin-dir: FOLDER\" of the configuration file");
         }
     }
@@ -88,7 +88,7 @@ public record PluginFolders(List<Path> folders) {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new ConfigException("cannot read the plugin folder " + folder + ": " + e);
+            throw new ConfigException("cannot read the plugin directory " + folder + ": " + e);
         }
     }
 }

@@ -60,8 +60,8 @@ final class PluginLayer {
         }
         String missing = message.split(" ")[1];
         return missing.startsWith("java.") || missing.startsWith("jdk.")
-                ? ": make a distribution whose runtime has it, by quoin assemble --plugin"
-                : ": put the jar that has it into the plugin's folder";
+                ? ": build a distribution that includes it with quoin assemble --plugin"
+                : ": add the jar that contains it to the plugin's directory";
     }
 
     private static ModuleFinder finder(Map<String, ModuleReference> modules) {

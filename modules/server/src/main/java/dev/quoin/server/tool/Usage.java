@@ -15,7 +15,7 @@ public final class Usage {
         return tools.size() == 1
                 ? "usage: " + synopsis(program, tools.getFirst())
                 : "usage: " + program + " " + tools.stream().map(Usage::name).collect(Collectors.joining(" | ")) + "; "
-                        + program + " TOOL --help says more";
+                        + program + " TOOL --help shows details";
     }
 
     /** Lists the tools below a command, each with its synopsis and summary. */

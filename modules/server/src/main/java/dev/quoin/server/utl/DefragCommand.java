@@ -26,20 +26,20 @@ final class DefragCommand {
     private static void run(ToolContext with, ToolArguments given) {
         Path dataDir = given.required("data-dir");
         if (!Files.isDirectory(dataDir.resolve("member"))) {
-            throw new ConfigException(dataDir + " is not a data directory of Quoin: it has no member folder");
+            throw new ConfigException(dataDir + " is not a Quoin data directory: it has no member directory");
         }
         try (DataDirectory directory = DataDirectory.open(dataDir)) {
             MemberFile member = directory
                     .identity()
                     .orElseThrow(() ->
-                            new ConfigException(dataDir + " is not a data directory of Quoin: it has no identity"));
+                            new ConfigException(dataDir + " is not a Quoin data directory: it has no identity"));
             StorageBackendProvider backend =
                     with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, member.backend());
             if (!backend.capabilities().contains(StorageCapability.RECLAIM)) {
                 with.messages()
                         .println(
                                 "the backend " + backend.name()
-                                        + " uses the space of deleted keys again, and gives none of it back to the file system");
+                                        + " reuses the space of deleted keys and never returns it to the file system");
                 return;
             }
             try (StorageBackend store =

@@ -42,13 +42,13 @@ final class ExportCommand {
         return new Command(
                         "export",
                         "--data-dir DIR --to-etcd DIR [--wal-dir DIR] [--etcd-version 3.5|3.6|3.7]",
-                        "Makes a data directory of etcd from that of a stopped member, which is not changed.")
+                        "Exports a stopped member to an etcd data directory. The source is not modified.")
                 .flags(
                         MemberFlags.DATA_DIR,
                         Flag.string("wal-dir", "", "directory of the write-ahead log, if not in the data directory"),
                         Flag.string("to-etcd", "", "the data directory for etcd"),
                         Flag.string(
-                                "etcd-version", "3.6", "the oldest etcd that is to start from it; newer ones do too"))
+                                "etcd-version", "3.6", "the oldest etcd version that must be able to read the result"))
                 .flags(MemberFlags.encryption())
                 .does(arguments -> new ExportCommand(with, new ToolArguments(arguments).upTo(0)).run());
     }
@@ -61,7 +61,7 @@ final class ExportCommand {
                     "invalid value \"" + version + "\" for --etcd-version: must be " + String.join(" or ", VERSIONS));
         }
         if (!Files.isDirectory(dataDir.resolve("member"))) {
-            throw new ConfigException(dataDir + " is not a data directory of Quoin: it has no member folder");
+            throw new ConfigException(dataDir + " is not a Quoin data directory: it has no member directory");
         }
         FileWork.done(() -> {
             try (DataDirectory source = DataDirectory.open(dataDir);
@@ -75,7 +75,7 @@ final class ExportCommand {
     private void export(DataDirectory source, NewDirectory target, String version) throws IOException {
         MemberFile member = source.identity()
                 .orElseThrow(
-                        () -> new ConfigException(dataDir + " is not a data directory of Quoin: it has no identity"));
+                        () -> new ConfigException(dataDir + " is not a Quoin data directory: it has no identity"));
         StorageBackendProvider backend =
                 with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, member.backend());
         ConsensusProvider consensus =
@@ -99,9 +99,9 @@ final class ExportCommand {
         target.finish();
         if (elsewhere) {
             with.messages()
-                    .println("the log stays where it is, and with it what a killed member had not saved: export the"
-                            + " member that was stopped last, in order. Start its etcd with --force-new-cluster, and"
-                            + " add the others anew");
+                    .println("the shared log is not exported, so writes that a killed member had not synced are missing:"
+                        + " export the member that was last stopped gracefully. Start etcd on it with"
+                        + " --force-new-cluster, then add the other members again");
         }
     }
 }

@@ -18,7 +18,7 @@ final class HashKvCommand {
         return new Command(
                         "hashkv",
                         "FILE [--rev N] [-w simple|json|table|fields]",
-                        "Shows the hash of the keys and their history in a snapshot or a database of etcd.")
+                        "Shows the hash of the keys and their history in a snapshot or an etcd database.")
                 .flags(Flag.number("rev", 0, "up to this revision (0 for all)"), Output.FLAG, SnapshotInput.FLAG)
                 .does(arguments -> run(with, new ToolArguments(arguments).upTo(1)));
     }

@@ -20,7 +20,7 @@ final class ImportCommand {
         return new Command(
                         "import",
                         "--from-etcd DIR --data-dir DIR [--backend NAME] [--from-wal-dir DIR] [--wal-dir DIR]",
-                        "Makes a data directory from that of a stopped etcd, 3.4 to 3.7. The etcd's is not changed.")
+                        "Imports the data of a stopped etcd member (3.4 to 3.7). The source is not modified.")
                 .flags(
                         Flag.string("from-etcd", "", "the data directory of etcd"),
                         Flag.string(

@@ -12,7 +12,7 @@ final class LogDumpCommand {
         return new Command(
                         "dump",
                         "--data-dir DIR [--wal-dir DIR] [--decode]",
-                        "Prints a member's consensus log as JSON lines; the member may run.")
+                        "Prints a member's consensus log as JSON lines; the member may be running.")
                 .flags(
                         MemberFlags.DATA_DIR,
                         Flag.string("wal-dir", "", "directory of the write-ahead log, if not in the data directory"),

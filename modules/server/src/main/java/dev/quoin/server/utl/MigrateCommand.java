@@ -21,19 +21,19 @@ final class MigrateCommand {
         return new Command(
                         "migrate",
                         "--from-dir DIR --to-dir DIR [--to-backend NAME] [--to-consensus NAME]",
-                        "Copies a stopped member's data directory into a new one of another backend or consensus"
+                        "Copies a stopped member's data directory to a new one with a different backend or consensus"
                                 + " engine.")
                 .flags(
                         Flag.string("from-dir", "", "the data directory"),
                         Flag.string("to-dir", "", "the new data directory"),
-                        Flag.string("to-backend", "", "the backend of the new one, if another"),
+                        Flag.string("to-backend", "", "the target backend; by default that of the source"),
                         Flag.string(
                                 "to-consensus",
                                 "",
-                                "the consensus engine of the new one, if another: its log begins with the member's"
-                                        + " state"),
-                        Flag.string("data-dir", "", "taken with --target-version, as by etcdutl: changes nothing"),
-                        Flag.string("target-version", "", "the version of etcd that --data-dir is to fit"))
+                                "the target consensus engine; a different engine starts a new log from the member's"
+                        + " state"),
+                        Flag.string("data-dir", "", "accepted with --target-version, as in etcdutl; has no effect"),
+                        Flag.string("target-version", "", "the etcd version to migrate --data-dir to; has no effect"))
                 .flags(MemberFlags.encryption())
                 .does(arguments -> run(with, new ToolArguments(arguments).upTo(0)));
     }
@@ -61,7 +61,7 @@ final class MigrateCommand {
         }
         DataDirectory.identityAt(directory);
         with.messages()
-                .println("nothing to migrate: the data of Quoin is the same whatever version of etcd it stands for;"
-                        + " export --etcd-version makes a data directory for an etcd");
+                .println("nothing to migrate: Quoin's data format does not depend on the etcd version;"
+                        + " use export --etcd-version to create an etcd data directory");
     }
 }

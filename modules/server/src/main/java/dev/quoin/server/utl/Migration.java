@@ -38,13 +38,13 @@ final class Migration {
     void run(Path from, Path to, String toBackend, String toConsensus) {
         requireEmpty(to);
         if (!Files.isDirectory(from.resolve("member"))) {
-            throw new ConfigException(from + " is not a data directory of Quoin: it has no member folder");
+            throw new ConfigException(from + " is not a Quoin data directory: it has no member directory");
         }
         try (DataDirectory source = DataDirectory.open(from);
                 DataDirectory copy = DataDirectory.open(to)) {
             MemberFile member = source.identity()
                     .orElseThrow(
-                            () -> new ConfigException(from + " is not a data directory of Quoin: it has no identity"));
+                            () -> new ConfigException(from + " is not a Quoin data directory: it has no identity"));
             String backend = toBackend.isEmpty() ? member.backend() : toBackend;
             String consensus = toConsensus.isEmpty() ? member.consensus() : toConsensus;
             long rows = copyStore(source, provider(member.backend()), copy, provider(backend), member.identity());

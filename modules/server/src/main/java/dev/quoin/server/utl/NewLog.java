@@ -66,7 +66,7 @@ final class NewLog {
         boolean empty = entry.kind() == LoggedEntry.Kind.COMMAND && entry.data().length == 0;
         if (entry.index() > index && !empty) {
             throw new ConfigException("the log holds entry " + entry.index() + ", and the state ends at " + index
-                    + ": start the member once more as it is, and stop it in order");
+                    + ": start the member with its current settings, then stop it gracefully");
         }
     }
 }

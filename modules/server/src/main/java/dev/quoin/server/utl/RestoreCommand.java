@@ -39,7 +39,7 @@ final class RestoreCommand {
         return new Command(
                         "restore",
                         "FILE --data-dir DIR [--backend NAME] [flags of etcdutl]",
-                        "Makes the data directory of a member of a new cluster from a snapshot file.")
+                        "Restores a snapshot file to the data directory of a member of a new cluster.")
                 .flags(
                         Flag.string("name", "default", "the member's name"),
                         Flag.string("initial-cluster", "", "all members of the new cluster"),
@@ -47,9 +47,9 @@ final class RestoreCommand {
                         Flag.strings("initial-advertise-peer-urls", "http://localhost:2380", "the member's peer URLs"),
                         Flag.string("data-dir", "", "the new data directory; NAME.quoin if not given"),
                         Flag.toggle("skip-hash-check", "accepts a copied database, which has no checksum"),
-                        Flag.number("bump-revision", 0, "by how much the revision is raised"),
+                        Flag.number("bump-revision", 0, "the amount to add to the revision"),
                         Flag.toggle("mark-compacted", "marks all history as compacted; needs --bump-revision"),
-                        Flag.number("initial-memory-map-size", 0, "without effect: no bbolt file is mapped"),
+                        Flag.number("initial-memory-map-size", 0, "has no effect: no bbolt file is mapped"),
                         SnapshotInput.FLAG)
                 .flags(NewMember.flags())
                 .flags(MemberFlags.encryption())
@@ -66,7 +66,7 @@ final class RestoreCommand {
             throw ExitException.badArguments("--mark-compacted required if --revision-bump > 0");
         }
         if (given.number("initial-memory-map-size") != 0) {
-            with.messages().println("--initial-memory-map-size is without effect: no bbolt file is mapped");
+            with.messages().println("--initial-memory-map-size has no effect: no bbolt file is mapped");
         }
         String name = given.text("name");
         String token = given.text("initial-cluster-token");
@@ -93,7 +93,7 @@ final class RestoreCommand {
         if (size < Backup.TRAILER) {
             throw ExitStyle.refusal(
                     "seek " + file + ": invalid argument",
-                    file + " has " + size + " bytes: it is no snapshot, or was not written to its end");
+                    file + " has " + size + " bytes: it is not a snapshot or is truncated");
         }
         int trailer = SnapshotChecksum.size(content);
         if (given.on("skip-hash-check")) {

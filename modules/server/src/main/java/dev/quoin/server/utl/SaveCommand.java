@@ -32,7 +32,7 @@ final class SaveCommand {
         return new Command(
                         "save",
                         "FILE --data-dir DIR [--encrypt-with KEYFILE]",
-                        "Writes a snapshot of a stopped member: what its store holds, without the end of its log.")
+                        "Saves a snapshot of a stopped member's store. Log entries not yet in it are omitted.")
                 .flags(
                         MemberFlags.DATA_DIR,
                         Flag.string("encrypt-with", "", "file with keys; the first one encrypts the snapshot"))

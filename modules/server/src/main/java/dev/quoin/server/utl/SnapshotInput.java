@@ -34,7 +34,7 @@ final class SnapshotInput {
                 return opened;
             }
             if (keys == null) {
-                throw new ConfigException(file + " is an encrypted snapshot: name its keys with --decrypt-with");
+                throw new ConfigException(file + " is an encrypted snapshot: pass its key file with --decrypt-with");
             }
             return SealedFile.open(file, opened, KeySource.file(keys));
         } catch (IOException | RuntimeException e) {
@@ -47,7 +47,7 @@ final class SnapshotInput {
     private static void requireUnpacked(Path file, DiskFile opened) throws IOException {
         String format = ExitStyle.isEtcds() ? null : Packed.format(opened);
         if (format != null) {
-            throw new ConfigException(file + " is packed (" + format + "): unpack it first");
+            throw new ConfigException(file + " is compressed or archived (" + format + "): unpack it first");
         }
     }
 }

@@ -18,7 +18,7 @@ public final class Utl {
         String program = ExitStyle.name();
         if (words.size() == 1 && List.of("help", "--help", "-h").contains(words.getFirst())) {
             out.print(Usage.list(program, root));
-            out.println("TOOL --help says more about one of them.");
+            out.println("Run TOOL --help for details.");
             return;
         }
         ExitStyle.run(() -> run(ToolArguments.read(root, program, words), out), System.err);
@@ -29,7 +29,7 @@ public final class Utl {
         ToolContext with = new ToolContext(plugins, out, System.err);
         // Shell completion needs a one-word program name.
         String program = ExitStyle.isPlain() ? "quoinutl" : ExitStyle.name();
-        Command root = new Command("", "", "Tools for the data of a member that does not run.");
+        Command root = new Command("", "", "Offline tools for a stopped member's data.");
         return root.with(
                 MigrateCommand.command(with),
                 new Command("log", "", "Shows the consensus log.").with(LogDumpCommand.command(with)),

@@ -103,11 +103,11 @@ class PolicyFileTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "rules: [{methods: [Putt]}]; line 1: no such method: Putt; they are called as KV/Put, Put or KV/*",
+                "rules: [{methods: [Putt]}]; line 1: no such method: Putt; use the form KV/Put, Put or KV/*",
                 "rules:\\n- methods: [Put]\\n  keys: [a]; line 3: unknown key keys",
                 "rules:\\n- record: maybe; line 2: record is maybe, and must be true or false",
-                "rules:\\n- users: alice; line 2: users must be a list with something in it",
-                "rules: []; line 1: rules must be a list with something in it",
+                "rules:\\n- users: alice; line 2: users must be a non-empty list",
+                "rules: []; line 1: rules must be a non-empty list",
                 "rule: []; line 1: unknown key rule",
                 "- a; line 1: the file must consist of key: value lines",
                 "rules:\\n- users: [a\\n- b; line 3: "

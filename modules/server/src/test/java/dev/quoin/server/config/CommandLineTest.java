@@ -98,10 +98,10 @@ class CommandLineTest {
             value = {
                 "serve                       | \"serve\" is not a valid flag",
                 "-                           | \"-\" is not a valid flag",
-                "--cert-file=x               | flag --cert-file needs the plugin tls, which is not there",
-                "--discovery=x               | flag --discovery belongs to the discovery of etcd 2, which etcd 3.7 no longer"
-                        + " has: use --discovery-token and --discovery-endpoints",
-                "--cors=x                    | flag --cors needs the plugin http, which is not there",
+                "--cert-file=x               | flag --cert-file needs the plugin tls, which is not installed",
+                "--discovery=x               | flag --discovery is for v2 discovery, which etcd 3.7"
+                        + " removed: use --discovery-token and --discovery-endpoints",
+                "--cors=x                    | flag --cors needs the plugin http, which is not installed",
             })
     void rejectedArgumentIsConfigurationError(String argument, String message) {
         assertThatExceptionOfType(ConfigException.class)

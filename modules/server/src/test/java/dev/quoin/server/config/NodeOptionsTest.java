@@ -160,7 +160,7 @@ class NodeOptionsTest {
                 "periodic  | x   | invalid value \"x\" for --auto-compaction-retention: not a duration such as 500ms"
                         + " or 1m30s",
                 "revision  | 5m  | invalid value \"5m\" for --auto-compaction-retention: not a number of revisions, as"
-                        + " --auto-compaction-mode=revision wants",
+                        + " --auto-compaction-mode=revision requires",
             })
     void rejectsInvalidAutoCompaction(String mode, String retention, String message) {
         assertThatExceptionOfType(ConfigException.class)

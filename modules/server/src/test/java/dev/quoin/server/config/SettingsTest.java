@@ -98,7 +98,7 @@ class SettingsTest {
     void variablesOfFlagsThatAreNotSupportedAreRefused() {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> read(List.of(), Map.of("ETCD_CERT_FILE", "x.pem")))
-                .withMessage("flag --cert-file (given as ETCD_CERT_FILE) needs the plugin tls, which is not there");
+                .withMessage("flag --cert-file (given as ETCD_CERT_FILE) needs the plugin tls, which is not installed");
         assertThat(read(List.of(), Map.of("ETCD_CERT_FILE", "", "ETCD_PRE_VOTE", "true"))
                         .unknownVariables())
                 .isEmpty();
@@ -250,7 +250,7 @@ class SettingsTest {
                         discovery-config:
                         """));
         assertThat(settings.gone()).containsOnlyKeys("proxy", "proxy-dial-timeout", "enable-v2", "debug");
-        assertThat(settings.gone()).containsEntry("proxy", "there is no proxy of etcd 2");
+        assertThat(settings.gone()).containsEntry("proxy", "the etcd v2 proxy is not supported");
         assertThat(settings.node().number("max-learners")).isEqualTo(3);
         assertThat(settings.node().number("snapshot-catchup-entries")).isEqualTo(7);
         assertThat(settings.node().text("feature-gates")).isEqualTo("InitialCorruptCheck=true");
@@ -267,13 +267,13 @@ class SettingsTest {
 
     @Test
     void rejectsRemovedFeatures() throws IOException {
-        assertFileFails("proxy: readonly", " cannot be \"readonly\": there is no proxy of etcd 2");
+        assertFileFails("proxy: readonly", " cannot be \"readonly\": the etcd v2 proxy is not supported");
         assertFileFails(
                 "peer-transport-security: {ca-file: x.pem}",
                 " cannot be \"x.pem\": use --peer-trusted-ca-file and --peer-client-cert-auth");
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> read(List.of("--proxy=on")))
-                .withMessage("flag --proxy cannot be \"on\": there is no proxy of etcd 2");
+                .withMessage("flag --proxy cannot be \"on\": the etcd v2 proxy is not supported");
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> read(List.of("--config", "q.yaml")))
                 .withMessage("flag --config cannot be \"q.yaml\": use --config-file");
@@ -295,9 +295,9 @@ class SettingsTest {
     @Test
     void errorsNameFileAndMistake() throws IOException {
         assertFileFails("nmae: x", " has an unknown key: nmae");
-        assertFileFails("name: [a", " cannot be understood in line 1: ");
-        assertFileFails("name: a\nname: b", " cannot be understood in line 2: found duplicate key name");
-        assertFileFails("name: &a [*a]", " cannot be understood in line 1: what stands here contains itself");
+        assertFileFails("name: [a", " cannot be parsed in line 1: ");
+        assertFileFails("name: a\nname: b", " cannot be parsed in line 2: found duplicate key name");
+        assertFileFails("name: &a [*a]", " cannot be parsed in line 1: this value refers to itself");
         assertFileFails("- a", " is not a list of key: value lines");
         assertFileFails("name: {a: b}", " has a section where name needs a value");
         assertFileFails("max-txn-ops: many", ": invalid value \"many\" for --max-txn-ops: not a number");
@@ -328,7 +328,7 @@ class SettingsTest {
         settings.requireTaken("heartbeat-interval", ROCK);
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> settings.requireTaken("snapshot-catchup-entries", ROCK))
-                .withMessage("--snapshot-catchup-entries has no effect with rock, which does not know it");
+                .withMessage("--snapshot-catchup-entries has no effect with rock, which does not support it");
     }
 
     @Test
@@ -337,7 +337,7 @@ class SettingsTest {
         settings.requireOwners(List.of(ROCK, SAND));
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> settings.requireOwners(List.of(ROCK)))
-                .withMessage("--sand-grain is given, but its plugin sand is not chosen; chosen are rock");
+                .withMessage("--sand-grain is given, but its plugin sand is not selected; selected plugins: rock");
     }
 
     @Test
@@ -347,7 +347,7 @@ class SettingsTest {
                 ConfigSpec.builder().key("dir", ConfigType.TEXT, "x", "A text.").build());
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> new FlagTable(NodeKeys.spec(), List.of(data)))
-                .withMessage("provider data has a key dir, but --data-dir is taken by the node");
+                .withMessage("provider data has a key dir, but --data-dir is already defined by the node");
     }
 
     private void assertFileFails(String content, String message) throws IOException {

@@ -55,7 +55,7 @@ class MemberFileTest {
     void reportsNewerFormat() {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> MemberFile.decode(FILE, "quoin-data 2\nanything".getBytes(US_ASCII)))
-                .withMessage("d/member/identity is of format 2, which a later Quoin wrote; this one reads format 1");
+                .withMessage("d/member/identity has format 2, written by a newer Quoin; this version reads format 1");
     }
 
     private static void assertRefused(byte[] content, String what) {

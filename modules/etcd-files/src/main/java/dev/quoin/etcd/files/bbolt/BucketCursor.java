@@ -124,7 +124,7 @@ public final class BucketCursor {
             }
         }
         if (path.size() >= Format.MAX_DEPTH) {
-            throw new BboltException(file.path(), page.id(), "lies too deep, expected at most " + Format.MAX_DEPTH);
+            throw new BboltException(file.path(), page.id(), "is nested too deeply, expected at most " + Format.MAX_DEPTH);
         }
         boolean last = parent.at + 1 == page.count();
         enter(file.page(child), page.key(parent.at), last ? parent.below : page.key(parent.at + 1));
@@ -139,24 +139,24 @@ public final class BucketCursor {
                 throw new BboltException(file.path(), page.id(), "is empty, expected rows");
             }
             if (Bytes.compare(page.key(0), from) < 0) {
-                throw outside(page, "its first key is smaller than the branch above says");
+                throw outside(page, "its first key is below the parent branch's lower bound");
             }
         }
         if (below != null && page.count() > 0 && Bytes.compare(page.key(page.count() - 1), below) >= 0) {
-            throw outside(page, "its last key is not smaller than the next one of the branch above");
+            throw outside(page, "its last key is not below the parent branch's next key");
         }
         visitor.entered(page);
         path.addLast(new Step(page, below));
     }
 
     private BboltException outside(Page page, String what) {
-        return new BboltException(file.path(), page.id(), what + ", expected keys that ascend");
+        return new BboltException(file.path(), page.id(), what + ", expected ascending keys");
     }
 
     private Step row() {
         Step step = path.peekLast();
         if (step == null || step.page.isBranch()) {
-            throw new IllegalStateException("not on a row");
+            throw new IllegalStateException("cursor is not positioned on a row");
         }
         return step;
     }

@@ -28,7 +28,7 @@ final class FileCheck {
         long lost = used.nextClearBit(Format.META_PAGES);
         while (listed && lost < file.meta().pages()) {
             if (!free.get((int) lost)) {
-                throw new BboltException(file.path(), lost, "belongs to nothing, expected it in a tree or free");
+                throw new BboltException(file.path(), lost, "is unreachable, expected it in a tree or free");
             }
             lost = used.nextClearBit((int) lost + 1);
         }

@@ -24,7 +24,7 @@ record Meta(int pageSize, long root, long sequence, long freelist, long pages, l
     /** Reads the content of a meta page, which follows the page header. */
     static Found read(ByteBuffer body) {
         if (body.remaining() < Format.META_SIZE) {
-            return new Found(null, "the file ends in it");
+            return new Found(null, "the file ends within this page");
         }
         int at = body.position();
         int magic = body.getInt(at);

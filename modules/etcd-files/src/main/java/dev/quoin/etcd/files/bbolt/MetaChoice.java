@@ -26,7 +26,7 @@ final class MetaChoice {
                 return second;
             }
         }
-        throw new BboltException(path, 0, first.problem() + "; and no second meta page takes its place");
+        throw new BboltException(path, 0, first.problem() + "; and there is no valid second meta page");
     }
 
     private static Meta newer(Meta first, @Nullable Meta second) {

@@ -49,7 +49,7 @@ final class PageFile implements Closeable {
         if (meta.pages() < Format.META_PAGES + 1 || meta.pages() > there) {
             throw new BboltException(
                     path,
-                    "the meta page speaks of " + Long.toUnsignedString(meta.pages()) + " pages of " + meta.pageSize()
+                    "the meta page declares " + Long.toUnsignedString(meta.pages()) + " pages of " + meta.pageSize()
                             + " bytes, expected " + (Format.META_PAGES + 1) + " to the file's " + there);
         }
         requireInside(meta.root(), "the meta page's root");

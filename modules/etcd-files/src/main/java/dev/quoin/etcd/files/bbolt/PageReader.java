@@ -39,14 +39,14 @@ final class PageReader {
             throw new BboltException(
                     file.path(),
                     id,
-                    "says that it is page " + Long.toUnsignedString(first.getLong(0)) + ", expected " + id);
+                    "has page ID " + Long.toUnsignedString(first.getLong(0)) + ", expected " + id);
         }
         long overflow = Integer.toUnsignedLong(first.getInt(12));
         if (overflow >= file.meta().pages() - id) {
             throw new BboltException(
                     file.path(),
                     id,
-                    "flows over into " + overflow + " pages, expected at most "
+                    "overflows into " + overflow + " pages, expected at most "
                             + (file.meta().pages() - id - 1));
         }
         PageReader reader = new PageReader(file.path(), id, first, (overflow + 1) * pageSize);
@@ -87,7 +87,7 @@ final class PageReader {
                         "flags are 0x" + Integer.toHexString(flags()) + ", expected a branch, a leaf or a free list");
         };
         if (size > room) {
-            throw damaged("has " + count() + " elements, expected what fits into " + room + " bytes");
+            throw damaged("has " + count() + " elements, expected no more than fit in " + room + " bytes");
         }
         if (flags() == Format.BRANCH && count() == 0) {
             throw damaged("is a branch without elements, expected one or more");
@@ -109,7 +109,7 @@ final class PageReader {
             long keySize = Integer.toUnsignedLong(head.getInt(element + (leaf ? 8 : 4)));
             long to = from + keySize + (leaf ? Integer.toUnsignedLong(head.getInt(element + 12)) : 0);
             if (from < table || to > Math.min(room, MAX_BYTES)) {
-                throw damaged("element " + i + " lies at bytes " + from + " to " + to + ", expected " + table + " to "
+                throw damaged("element " + i + " spans bytes " + from + " to " + to + ", expected " + table + " to "
                         + room);
             }
             if (keySize == 0) {
@@ -127,7 +127,7 @@ final class PageReader {
                 : Format.PAGE_HEADER + Long.BYTES * (ids + (count() == Format.MANY ? 1 : 0));
         if (size > Math.min(room, MAX_BYTES)) {
             throw damaged(
-                    "lists " + Long.toUnsignedString(ids) + " free pages, expected what fits into " + room + " bytes");
+                    "lists " + Long.toUnsignedString(ids) + " free pages, expected no more than fit in " + room + " bytes");
         }
         return (int) Math.max(size, Format.PAGE_HEADER + Long.BYTES);
     }
@@ -137,7 +137,7 @@ final class PageReader {
         if (flags() != Format.FREELIST) {
             for (int i = 1; i < page.count(); i++) {
                 if (Bytes.compare(page.key(i - 1), page.key(i)) >= 0) {
-                    throw damaged("key " + i + " is not greater than the one before, expected keys that ascend");
+                    throw damaged("key " + i + " is not greater than the one before, expected ascending keys");
                 }
             }
         }

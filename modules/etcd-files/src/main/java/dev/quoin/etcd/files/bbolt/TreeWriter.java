@@ -150,7 +150,7 @@ final class TreeWriter {
     }
 
     private IllegalStateException tooMuch() {
-        return new IllegalStateException("bucket " + name() + " has more rows than its bounds say");
+        return new IllegalStateException("bucket " + name() + " has more rows than its declared bounds");
     }
 
     private String name() {

@@ -50,7 +50,7 @@ public final class EtcdWal {
             log.torn = reader.torn();
         }
         if (log.metadata == null) {
-            throw new WalException(folder, "has no record of whose log it is, expected one");
+            throw new WalException(folder, "has no metadata record, expected one");
         }
         return log;
     }
@@ -60,7 +60,7 @@ public final class EtcdWal {
             switch ((int) record.getType()) {
                 case WalFormat.METADATA -> {
                     if (metadata != null && !metadata.equals(record.getData())) {
-                        throw reader.here("is of another member, expected the one of the records before");
+                        throw reader.here("belongs to another member, expected the member of the preceding records");
                     }
                     metadata = record.getData();
                 }
@@ -86,7 +86,7 @@ public final class EtcdWal {
         try {
             return metadata == null ? Metadata.getDefaultInstance() : Metadata.parseFrom(metadata);
         } catch (InvalidProtocolBufferException e) {
-            throw new WalException(folder, "does not say whose log it is, expected the ids of member and cluster");
+            throw new WalException(folder, "has incomplete metadata, expected the member and cluster IDs");
         }
     }
 

@@ -82,7 +82,7 @@ final class WalReader implements Closeable {
     private void link(Record record) throws WalException {
         if (crc.value() != 0 && crc.value() != record.getCrc()) {
             throw damaged(
-                    "checksum is " + hex(record.getCrc()) + ", expected " + hex(crc.value()) + " of the file before");
+                    "checksum is " + hex(record.getCrc()) + ", expected " + hex(crc.value()) + " from the previous file");
         }
         crc.value(record.getCrc());
     }
@@ -122,7 +122,7 @@ final class WalReader implements Closeable {
         try {
             record = Record.parser().parseFrom(bytes, 0, length);
         } catch (InvalidProtocolBufferException e) {
-            return tornOr(bytes, "is no record of a log, expected one");
+            return tornOr(bytes, "cannot be parsed, expected a WAL record");
         }
         if (record.getType() == WalFormat.CRC) {
             return record;
@@ -169,7 +169,7 @@ final class WalReader implements Closeable {
         if (!newest) {
             throw damaged(what);
         }
-        torn = path + ": record at byte " + offset + " was not written to its end and is left out";
+        torn = path + ": record at byte " + offset + " is incomplete and was skipped";
         return null;
     }
 

@@ -126,7 +126,7 @@ class BboltStreamTest {
         TestBucket lied = new TestBucket("key", bucket.rows(), new BucketSource.Size(2000, 600_000, 17));
         assertThatThrownBy(() -> TestBucket.write(folder.resolve("lied"), List.of(lied)))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("bucket key has more rows than its bounds say");
+                .hasMessageContaining("bucket key has more rows than its declared bounds");
     }
 
     @Test

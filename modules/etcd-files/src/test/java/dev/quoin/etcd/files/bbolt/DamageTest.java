@@ -93,7 +93,7 @@ class DamageTest {
         damaged(bytes -> both(bytes, 16, 77), "page 0", "checksum is");
         damaged(bytes -> both(bytes, 0, Integer.reverseBytes(Format.MAGIC)), "page 0", "big-endian");
         refused(new byte[0], "page 0", "the file ends at byte 0");
-        refused(Arrays.copyOf(sound, 3 * PAGE), "the meta page speaks of", "pages");
+        refused(Arrays.copyOf(sound, 3 * PAGE), "the meta page declares", "pages");
         refused("not a database, but long enough for one ".repeat(400).getBytes(UTF_8), "page 0", "magic");
     }
 
@@ -107,8 +107,8 @@ class DamageTest {
     void detectsInvalidMetaFieldsWithValidChecksum() throws IOException {
         meta(new Meta(PAGE, 99_999, 0, Format.NO_FREELIST, pages(), 9), "the meta page's root is page 99999");
         meta(new Meta(PAGE, 2, 0, 99_999, pages(), 9), "the meta page's free list is page 99999");
-        meta(new Meta(PAGE, 2, 0, Format.NO_FREELIST, 99_999, 9), "the meta page speaks of 99999 pages");
-        meta(new Meta(PAGE, 2, 0, Format.NO_FREELIST, -5, 9), "the meta page speaks of");
+        meta(new Meta(PAGE, 2, 0, Format.NO_FREELIST, 99_999, 9), "the meta page declares 99999 pages");
+        meta(new Meta(PAGE, 2, 0, Format.NO_FREELIST, -5, 9), "the meta page declares");
         meta(new Meta(PAGE, 0, 0, Format.NO_FREELIST, pages(), 9), "the meta page's root is page 0");
         meta(new Meta(PAGE, 2, 0, 2, pages(), 9), "page 2: is a branch or a leaf, expected the free list");
     }
@@ -123,10 +123,10 @@ class DamageTest {
 
     @Test
     void detectsCorruptPageHeaders() throws IOException {
-        damaged(bytes -> bytes.putLong(FIRST_LEAF * PAGE, 77), "page 3", "says that it is page 77, expected 3");
+        damaged(bytes -> bytes.putLong(FIRST_LEAF * PAGE, 77), "page 3", "has page ID 77, expected 3");
         damaged(bytes -> bytes.putShort(FIRST_LEAF * PAGE + 8, (short) 7), "page 3", "flags are 0x7, expected");
         damaged(bytes -> bytes.putShort(FIRST_LEAF * PAGE + 8, (short) 0x10), "page 3", "free list");
-        damaged(bytes -> bytes.putInt(FIRST_LEAF * PAGE + 12, 1 << 20), "page 3", "flows over into 1048576 pages");
+        damaged(bytes -> bytes.putInt(FIRST_LEAF * PAGE + 12, 1 << 20), "page 3", "overflows into 1048576 pages");
         damaged(bytes -> bytes.putShort(FIRST_LEAF * PAGE + 10, (short) -1), "page 3", "element");
         damaged(bytes -> bytes.putShort(rootBranch * PAGE + 10, (short) 0), page(rootBranch), "without elements");
         damaged(bytes -> bytes.putShort(FIRST_LEAF * PAGE + 10, (short) 0), "page 3", "is empty, expected rows");
@@ -139,12 +139,12 @@ class DamageTest {
     @Test
     void elements() throws IOException {
         int first = FIRST_LEAF * PAGE + Format.PAGE_HEADER;
-        damaged(bytes -> bytes.putInt(first + 4, 1 << 30), "page 3", "element 0 lies at bytes");
-        damaged(bytes -> bytes.putInt(first + 4, 1), "page 3", "element 0 lies at bytes");
-        damaged(bytes -> bytes.putInt(first + 8, -1), "page 3", "element 0 lies at bytes");
+        damaged(bytes -> bytes.putInt(first + 4, 1 << 30), "page 3", "element 0 spans bytes");
+        damaged(bytes -> bytes.putInt(first + 4, 1), "page 3", "element 0 spans bytes");
+        damaged(bytes -> bytes.putInt(first + 8, -1), "page 3", "element 0 spans bytes");
         damaged(bytes -> bytes.putInt(first + 8, 0), "page 3", "element 0 has an empty key");
-        damaged(bytes -> bytes.putInt(first + 12, Integer.MAX_VALUE), "page 3", "element 0 lies at bytes");
-        damaged(bytes -> swapFirstKeys(bytes, first), "page 3", "keys that ascend");
+        damaged(bytes -> bytes.putInt(first + 12, Integer.MAX_VALUE), "page 3", "element 0 spans bytes");
+        damaged(bytes -> swapFirstKeys(bytes, first), "page 3", "ascending keys");
     }
 
     private static void swapFirstKeys(ByteBuffer bytes, int first) {
@@ -161,8 +161,8 @@ class DamageTest {
         damaged(bytes -> bytes.putLong(first + 8, 1L << 40), "child 0 of " + name, "is page 1099511627776");
         damaged(bytes -> bytes.putLong(first + 8, 0), "child 0 of " + name, "is page 0");
         long second = ByteBuffer.wrap(sound).order(ByteOrder.LITTLE_ENDIAN).getLong(first + 24);
-        damaged(bytes -> bytes.putLong(first + 8, second), page(second), "keys that ascend");
-        damaged(bytes -> bytes.putLong(first + 24, FIRST_LEAF), "page 3", "keys that ascend");
+        damaged(bytes -> bytes.putLong(first + 8, second), page(second), "ascending keys");
+        damaged(bytes -> bytes.putLong(first + 24, FIRST_LEAF), "page 3", "ascending keys");
     }
 
     @Test
@@ -176,7 +176,7 @@ class DamageTest {
         damaged(bytes -> bytes.putLong(root, 1 << 20), "the root of a bucket on page 2", "is page 1048576");
         damaged(bytes -> bytes.putShort(inline + 8, (short) 1), "page 2", "inline bucket without a leaf");
         damaged(bytes -> bytes.putShort(inline + 10, (short) 9), "page 2", "has 9 elements");
-        damaged(bytes -> bytes.putLong(root, FIRST_LEAF), "page", "belongs to nothing, expected");
+        damaged(bytes -> bytes.putLong(root, FIRST_LEAF), "page", "is unreachable, expected");
         int list = (int) (pages() - 1) * PAGE;
         damaged(bytes -> bytes.putLong(list + 16, 3), "page 3", "is in use and free");
         damaged(
@@ -185,7 +185,7 @@ class DamageTest {
                 "is free twice");
         damaged(bytes -> bytes.putLong(list + 16, -7), "a free page on page", "is page 18446744073709551609");
         damaged(bytes -> bytes.putShort(list + 10, (short) 2000), "page", "elements, expected");
-        damaged(bytes -> bytes.putShort(list + 10, (short) 0), "page", "belongs to nothing, expected");
+        damaged(bytes -> bytes.putShort(list + 10, (short) 0), "page", "is unreachable, expected");
         damaged(
                 bytes -> bytes.putShort(list + 10, (short) -1).putLong(list + 16, 1L << 60),
                 "page " + (pages() - 1),
