@@ -14,18 +14,18 @@
   <artifactId>quoin-distribution</artifactId>
   <packaging>pom</packaging>
   <name>Quoin: distribution</name>
-  <description>Start scripts, the assembled tree, and its start cache. The Java is in modules/server.</description>
+  <description>Launcher scripts, the assembled tree and its AOT cache. The Java code is in modules/server.</description>
 
   <properties>
-    <!-- the etcd whose API and flags this is; the launcher prints it first -->
+    <!-- The etcd version whose API and flags Quoin implements. The launcher prints it first. -->
     <etcd.version>3.7.1</etcd.version>
-    <!-- true leaves out the cache that makes starts cheaper, and takes about a minute to make -->
+    <!-- Set to true to skip the AOT cache, which speeds up startup but takes about a minute to create. -->
     <quoin.cache.skip>false</quoin.cache.skip>
   </properties>
 
   <dependencies>
-    <!-- What stands here goes to lib/ in the assembled tree, and is on the module path of every node. The server's own dependencies stand here
-         again, because a library belongs to the first that names it at the least distance. -->
+    <!-- These dependencies go to lib/ and are on every node's module path. The server's dependencies are repeated here,
+         because Maven assigns a library to the nearest, then the first, declaration. -->
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-server</artifactId>
@@ -39,7 +39,7 @@
       <artifactId>quoin-core</artifactId>
     </dependency>
     <dependency>
-      <!-- what our backends share; the node itself needs only its lock of a directory -->
+      <!-- Shared by the backends. The node itself uses only the directory lock. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-backend-support</artifactId>
     </dependency>
@@ -56,7 +56,7 @@
       <artifactId>quoin-cli</artifactId>
     </dependency>
     <dependency>
-      <!-- what the HTTP transports share beyond that; each of them is to be complete beside lib/ -->
+      <!-- Shared by the HTTP transports, so that each needs only lib/ and its own directory. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
       <scope>runtime</scope>
@@ -70,7 +70,7 @@
       <artifactId>prometheus-metrics-core</artifactId>
       <exclusions>
         <exclusion>
-          <!-- For exemplars from traces, which nothing here makes. -->
+          <!-- Needed only for trace exemplars, which Quoin does not produce. -->
           <groupId>io.prometheus</groupId>
           <artifactId>prometheus-metrics-tracer-initializer</artifactId>
         </exclusion>
@@ -103,7 +103,7 @@
 
     <dependency>
       <groupId>dev.quoin</groupId>
-      <!-- only to be built before: quoinctl and its libraries are taken from its module's target folder -->
+      <!-- Only for build order: quoinctl and its libraries are copied from its target directory. -->
       <artifactId>quoin-ctl</artifactId>
       <scope>provided</scope>
       <exclusions>
@@ -115,7 +115,7 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
-      <!-- likewise: the program behind bin/make-cache -->
+      <!-- Only for build order: the program that bin/make-cache runs. -->
       <artifactId>quoin-training</artifactId>
       <scope>provided</scope>
       <exclusions>
@@ -126,7 +126,7 @@
       </exclusions>
     </dependency>
 
-    <!-- Each of these goes to a folder of its own under plugins/, with those of its dependencies that lib/ does not hold. -->
+    <!-- Each plugin gets a directory under plugins/, with its dependencies that are not in lib/. -->
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-consensus-raft</artifactId>
@@ -196,7 +196,7 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- A jar of the build before, beside its successor, would be a module that is there twice. -->
+            <!-- Remove old jars, which would duplicate the modules of their replacements. -->
             <id>tree-of-the-build-before</id>
             <phase>package</phase>
             <goals>
@@ -209,7 +209,7 @@
                   <directory>${project.build.directory}/quoin-${project.version}</directory>
                 </fileset>
                 <fileset>
-                  <!-- trees of other versions, which tests and benchmarks would find too -->
+                  <!-- Remove trees of other versions, which tests and benchmarks would also find. -->
                   <directory>${project.build.directory}</directory>
                   <includes>
                     <include>quoin-*/*/**</include>
@@ -225,8 +225,8 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Extracted here, they need not be extracted again to the temporary folder at every start. The tree has those of every
-                 machine that it runs on; quoin assemble keeps those of one. -->
+            <!-- Extract native libraries now rather than at every startup. The tree has them for all supported
+                 architectures, and quoin assemble keeps one set. -->
             <id>native-libraries</id>
             <phase>prepare-package</phase>
             <goals>
@@ -279,7 +279,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The folder of MapDB has the same file, for whoever chooses only one of the two. -->
+            <!-- MapDB's directory has the same file, because either plugin may be selected alone. -->
             <id>kotlin-of-traces</id>
             <phase>prepare-package</phase>
             <goals>
@@ -324,7 +324,8 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- There while the tree is half-made. An interrupted build leaves it, and ./quoin builds anew. -->
+            <!-- This marker exists while the tree is incomplete. After an interrupted build, it makes ./quoin rebuild.
+                 -->
             <id>unfinished</id>
             <phase>prepare-package</phase>
             <goals>
@@ -363,7 +364,7 @@
               <skip>${quoin.cache.skip}</skip>
               <successCodes>
                 <successCode>0</successCode>
-                <!-- said on standard error; the distribution works without -->
+                <!-- A failure is reported on standard error. The distribution works without the cache. -->
                 <successCode>1</successCode>
               </successCodes>
               <executable>${project.build.directory}/quoin-${project.version}/bin/make-cache</executable>

@@ -13,10 +13,10 @@
 
   <artifactId>quoin-packages</artifactId>
   <name>Quoin: packages</name>
-  <description>What people unpack or install: archive, Debian package, bill of materials. Made by verify, because that takes a minute.</description>
+  <description>The archive, Debian package and bill of materials. Built only in the verify phase, because they take a minute.</description>
 
   <dependencies>
-    <!-- What these bring is what the bill of materials lists. -->
+    <!-- The bill of materials lists these and their dependencies. -->
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-distribution</artifactId>
@@ -33,9 +33,9 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- a folder with start caches of an earlier build; with them, the archive is the same to the byte -->
+    <!-- A directory of AOT caches from an earlier build, to reproduce its archive byte for byte. -->
     <quoin.caches/>
-    <!-- a folder with a Java for another machine: packages are made for that machine too -->
+    <!-- A Java installation for another architecture, for which packages are also built. -->
     <quoin.other.java/>
   </properties>
 

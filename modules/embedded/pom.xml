@@ -13,7 +13,7 @@
 
   <artifactId>quoin-embedded</artifactId>
   <name>Quoin: embedded</name>
-  <description>Published: nodes and clusters in the process of another program, with faults on demand.</description>
+  <description>Published: nodes and clusters embedded in another application, with fault injection.</description>
 
   <dependencies>
     <dependency>
@@ -28,7 +28,7 @@
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-server</artifactId>
       <exclusions>
-        <!-- The program that a node runs in has logging of its own. -->
+        <!-- The embedding application provides its own logging. -->
         <exclusion>
           <groupId>ch.qos.logback</groupId>
           <artifactId>logback-classic</artifactId>
@@ -44,7 +44,7 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
 
-    <!-- What every node finds beside it. Whoever wants another plugin names it beside this module. -->
+    <!-- The default plugins. Applications add others as their own dependencies. -->
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-consensus-raft</artifactId>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-etcd-files</artifactId>
   <name>Quoin: etcd-files</name>
-  <description>etcd's files: bbolt databases and write-ahead logs, read and written.</description>
+  <description>Reads and writes etcd's bbolt databases and write-ahead logs.</description>
 
   <dependencies>
     <dependency>

@@ -31,7 +31,7 @@
       <scope>compile</scope>
     </dependency>
     <dependency>
-      <!-- the kits' own; the build manages it as a library for tests -->
+      <!-- Needed by the conformance kits; the parent POM manages it as a test library. -->
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>compile</scope>
@@ -41,12 +41,12 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <!-- Our messages need it as new as this; Maven takes what stands nearest, and clients of etcd bring older ones. -->
+      <!-- The generated messages need this version. Maven picks the nearest one, and etcd clients bring older ones. -->
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
     <dependency>
-      <!-- Where it is there, its lines are attached to tests that fail. -->
+      <!-- If Logback is present, its log lines are attached to failed tests. -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <optional>true</optional>

@@ -25,7 +25,7 @@
       <artifactId>quoin-core</artifactId>
     </dependency>
     <dependency>
-      <!-- what our backends share; the node itself needs only its lock of a directory -->
+      <!-- Shared by the backends. The node itself uses only the directory lock. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-backend-support</artifactId>
     </dependency>
@@ -50,7 +50,7 @@
       <artifactId>prometheus-metrics-core</artifactId>
       <exclusions>
         <exclusion>
-          <!-- For exemplars from traces, which nothing here makes. -->
+          <!-- Needed only for trace exemplars, which Quoin does not produce. -->
           <groupId>io.prometheus</groupId>
           <artifactId>prometheus-metrics-tracer-initializer</artifactId>
         </exclusion>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-training</artifactId>
   <name>Quoin: training</name>
-  <description>The program behind bin/make-cache: drives the runs from which AOT caches are made.</description>
+  <description>Drives the training runs from which bin/make-cache creates AOT caches.</description>
 
   <dependencies>
     <dependency>

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Removes the signatures of all jars below a folder. Java would check each entry of a signed jar at every start, which
- * takes a second for the largest, and nobody looks at the outcome. Run by the build, from this file.
+ * Removes the signatures from all jars under a directory. The JVM would verify each entry at every startup, which takes
+ * 1 s for the largest jar, and the result is never used. The build runs this source file directly.
  */
 final class RemoveSignatures {
     public static void main(String[] arguments) throws IOException {
@@ -20,7 +20,7 @@ final class RemoveSignatures {
             jars = files.filter(file -> file.toString().endsWith(".jar")).toList();
         }
         for (Path jar : jars) {
-            // The start cache knows a jar by its time, and archives of the same sources should be the same.
+            // Use a fixed timestamp: the AOT cache checks it, and archives should be reproducible.
             FileTime time = Files.getLastModifiedTime(jar);
             try (FileSystem entries = FileSystems.newFileSystem(jar)) {
                 remove(entries.getPath("META-INF"));
@@ -44,7 +44,7 @@ final class RemoveSignatures {
         }
     }
 
-    /** Behind the first empty line a manifest has the digests of single entries. */
+    /** Drops the per-entry digests, which follow the manifest's first empty line. */
     private static void shorten(Path manifest) throws IOException {
         FileTime time = Files.getLastModifiedTime(manifest);
         List<String> lines = Files.readAllLines(manifest);

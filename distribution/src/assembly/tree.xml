@@ -7,8 +7,8 @@
   </formats>
   <includeBaseDirectory>false</includeBaseDirectory>
 
-  <!-- A jar goes to the first that names it on the way from here: lib/ holds what the node needs itself, and each plugin's folder what
-       only that plugin brings. -->
+  <!-- Each jar is placed with its nearest dependent: lib/ has the node's own dependencies, and each plugin directory
+       has those that only that plugin needs. -->
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
@@ -139,7 +139,7 @@
       <filtered>true</filtered>
     </fileSet>
     <fileSet>
-      <!-- Maven must not fill these in: the shell has variables of such names. -->
+      <!-- Do not filter these files, because shell variables have the same names as Maven properties. -->
       <directory>src/assembly/launcher</directory>
       <outputDirectory>lib/launcher</outputDirectory>
     </fileSet>
@@ -185,7 +185,7 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
-      <!-- texts of licences that parts only name -->
+      <!-- Licence texts that dependencies name but do not include. -->
       <directory>src/assembly/licences</directory>
       <outputDirectory>licences</outputDirectory>
     </fileSet>
@@ -214,7 +214,7 @@
       <outputDirectory>lib/ctl</outputDirectory>
     </file>
     <file>
-      <!-- In a folder of its own, so that it is on no node's module path. -->
+      <!-- A separate directory keeps it off the node's module path. -->
       <source>../modules/training/target/quoin-training-${project.version}.jar</source>
       <outputDirectory>lib/training</outputDirectory>
       <destName>quoin-training.jar</destName>

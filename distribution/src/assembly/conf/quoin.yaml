@@ -18,7 +18,7 @@ name: default
 #listen-peer-urls: http://localhost:2380
 #initial-advertise-peer-urls: http://localhost:2380
 
-# --- the cluster that it founds or joins ---
+# --- cluster bootstrap ---
 #initial-cluster: default=http://localhost:2380
 #initial-cluster-state: new
 #initial-cluster-token: etcd-cluster
@@ -44,17 +44,17 @@ name: default
 # --- plugins: "quoin plugins" lists them, "quoin plugins NAME" shows the keys of one ---
 #backend: rocksdb
 #consensus: raft
-# The log that a database or a message broker keeps, with consensus: shared-log.
+# External log (a database or message broker) for consensus: shared-log.
 #log:
 #transport: [grpc, http]
 #peer-transport: grpc
 # Default: those whose flags are given, else none.
 #auth:
 
-# Folder with further plugins, for a read-only distribution.
+# Additional plugin directory, for a read-only distribution.
 #plugin-dir:
 
-# A plugin's keys stand behind its name, as in rocksdb-open-files.
+# A plugin's keys are prefixed with its name, as in rocksdb-open-files.
 
 # --- logs ---
 #log-level: info

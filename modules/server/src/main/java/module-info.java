@@ -5,7 +5,7 @@
 @SuppressWarnings("module") // an export target is built later
 module dev.quoin.distribution {
     requires static org.jspecify;
-    // The launcher brings these; a program that runs a node inside itself has logging of its own.
+    // The launcher provides these. An embedding application has its own logging.
     requires static ch.qos.logback.classic;
     requires static ch.qos.logback.core;
     requires static jul.to.slf4j;

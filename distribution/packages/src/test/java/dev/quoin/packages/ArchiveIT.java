@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The archive is unpacked and runs where there is nothing else, and distributions with fewer parts are made from it.
+ * Tests that the unpacked archive runs on a minimal system and can assemble smaller distributions.
  *
  * <p>{@code -Dquoin.starts=10} measures more starts.
  */
@@ -44,7 +44,7 @@ class ArchiveIT {
     }
 
     @Test
-    void theChecksumsAreRight() throws Exception {
+    void checksumsMatch() throws Exception {
         Path sums = Shell.built(".sha256");
         assertThat(Shell.run(
                         "sh",
@@ -55,9 +55,9 @@ class ArchiveIT {
                 .contains(".tar.gz: OK", ".cdx.json: OK");
     }
 
-    /** The image is made by the files in the archive, of the archive. */
+    /** The archive contains the files that build a container image from it. */
     @Test
-    void itBringsWhatDeploysIt() throws Exception {
+    void includesDeploymentFiles() throws Exception {
         Path root = folder.resolve("image");
         Shell.run(home.resolve("deploy/container/replay").toString(), home.toString(), root.toString());
         assertThat(Shell.run(root.resolve("usr/local/bin/etcd").toString(), "--version"))
@@ -68,7 +68,7 @@ class ArchiveIT {
 
     /** The header of a native file names its processor, in two bytes. */
     @Test
-    void itsNativeLibrariesAreThoseOfItsMachine() throws Exception {
+    void nativeLibrariesMatchArchitecture() throws Exception {
         try (Stream<Path> files = Files.walk(home)) {
             List<Path> libraries =
                     files.filter(file -> file.toString().endsWith(".so")).toList();
@@ -91,9 +91,9 @@ class ArchiveIT {
         }
     }
 
-    /** With this option, java ends when it cannot use its cache. */
+    /** Uses an option that makes the JVM exit if it cannot use the AOT cache. */
     @Test
-    void theStartCachesHoldWhereverItLies() throws Exception {
+    void aotCachesSurviveRelocation() throws Exception {
         Path moved = folder.resolve("a folder");
         Files.createSymbolicLink(moved, home);
         for (String tool : List.of("quoin plugins", "quoinctl version")) {
@@ -108,7 +108,7 @@ class ArchiveIT {
     }
 
     @Test
-    void everyBackendServesInARootWithoutJavaWhereNothingCanBeWrittenOrRun() throws Exception {
+    void everyBackendServesInMinimalReadOnlyChroot() throws Exception {
         assumeTrue(Shell.isRoot(), "chroot requires root");
         for (String backend : List.of("rocksdb", "lmdb", "mapdb")) {
             try (Served node = Served.start(emptyRoot(backend), "--backend=" + backend)) {
@@ -118,9 +118,9 @@ class ArchiveIT {
         }
     }
 
-    /** How long a start takes is printed, not tested: it depends on the machine. */
+    /** Prints the startup time without asserting on it, because it depends on the machine. */
     @Test
-    void itStartsFast() throws Exception {
+    void reportsStartupTime() throws Exception {
         List<Duration> starts = new ArrayList<>();
         for (int i = 0; i < STARTS; i++) {
             List<String> command = Shell.isRoot()
@@ -139,14 +139,13 @@ class ArchiveIT {
     @Test
     void aDistributionWithoutGrpcServesJson() throws Exception {
         Path json = assemble("json", "backend-lmdb,consensus-raft,transport-http", "--without-cache");
-        // Before it serves, because the node keeps its data beside it.
+        // Check this first, because the node stores its data next to the distribution.
         assertThat(size(json)).isLessThan(70 * MEGABYTE);
         assertThat(plugins(json))
                 .contains("\"name\":\"lmdb\"", "\"name\":\"http\"")
                 .doesNotContain("\"name\":\"rocksdb\"", "\"name\":\"grpc\"", "\"name\":\"tls\"");
         assertThat(json.resolve("conf/quoin.yaml")).content().contains("\n#backend: lmdb\n", "\n#transport: http\n");
-        // Where it can, as a user without rights in a root without Java, from a read-only folder with a blank in its
-        // name.
+        // If possible, run unprivileged in a chroot without Java, from a read-only path that contains a space.
         try (Served node = Served.start(Shell.isRoot() ? emptyRoot("root", json) : node(json))) {
             assertThat(node.ask("/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"MQ==\"}"))
                     .contains("\"revision\":\"2\"");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the launchers say where the Java of a distribution cannot run. */
+/** Tests the launcher's errors if the bundled Java cannot run. */
 class CheckSystemTest {
     private static final String MISSING = "/lib/ld-of-nobody.so";
     private static final String PRESENT = "/bin/sh";
@@ -22,32 +22,32 @@ class CheckSystemTest {
     private String machine = "";
 
     @BeforeEach
-    void askWhichMachineThisIs() throws Exception {
+    void detectArchitecture() throws Exception {
         assumeTrue(System.getProperty("os.name").equals("Linux"), "distributions are for Linux");
         machine = Shell.run("uname", "-m").strip();
     }
 
     @Test
-    void anotherProcessorIsNamed() {
+    void reportsWrongArchitecture() {
         assertThatThrownBy(() -> check("sparc64 " + MISSING))
                 .hasMessageContaining("is for sparc64, and this machine is " + machine + ": use the one");
     }
 
     @Test
-    void anotherLibraryForCIsNamed() {
+    void reportsMissingGlibc() {
         assertThatThrownBy(() -> check(machine + " " + MISSING))
                 .hasMessageContaining("needs glibc")
                 .hasMessageContaining("remove " + folder + "/runtime");
     }
 
     @Test
-    void anOlderSystemIsToldWhatIsNeeded() {
+    void reportsOutdatedGlibc() {
         assertThatThrownBy(() -> check(machine + " " + PRESENT + " 2.999"))
                 .hasMessageContaining("needs glibc 2.999, and this system has 2.");
     }
 
     @Test
-    void aSystemThatHasAllIsToldNothing() throws Exception {
+    void printsNothingOnSupportedSystem() throws Exception {
         assertThat(check(machine + " " + PRESENT + " 2.1")).isEmpty();
     }
 

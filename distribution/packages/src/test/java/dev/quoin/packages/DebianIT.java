@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Debian package is installed, serves, is upgraded and removed, in a copy of this machine's root. */
+/** Installs, uses, upgrades and removes the Debian package in an overlay of the root file system. */
 class DebianIT {
     @TempDir
     private Path folder;
 
     @Test
-    void itIsInstalledServesIsUpgradedAndRemovedAndLeavesTheData() throws Exception {
+    void installUpgradeAndRemovalPreserveData() throws Exception {
         assumeTrue(Shell.isRoot(), "chroot requires root");
         assumeTrue(Files.exists(Path.of("/usr/bin/dpkg")), "packages are for Debian");
         String said = Shell.run(

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A node that runs on a port of its own choice, and is asked in JSON. */
+/** A running node on an ephemeral port, accessed through the JSON API. */
 final class Served implements AutoCloseable {
     private static final Pattern SERVING = Pattern.compile("\"serving client traffic.*\"address\":\"([^\"]+)\"");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** A command prints this line when all is prepared and the launcher comes next. */
+    /** The line that a wrapper command prints just before it runs the launcher. */
     static final String PREPARED = "prepared";
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -34,13 +34,13 @@ final class Served implements AutoCloseable {
         Thread.ofVirtual().start(() -> log.lines().forEach(line -> {}));
     }
 
-    /** Asks whether it is healthy, and returns the time from exec to the answer. */
+    /** Sends a health check and returns the time from exec to the response. */
     Duration firstAnswer() throws IOException, InterruptedException {
         ask("/health", "");
         return Duration.ofNanos(System.nanoTime() - begun);
     }
 
-    /** Starts a node whose command line ends with what is added here. */
+    /** Appends the listener flags to a command and starts the node. */
     static Served start(List<String> command, String... more) throws IOException {
         List<String> words = new ArrayList<>(command);
         words.addAll(List.of(
@@ -70,7 +70,7 @@ final class Served implements AutoCloseable {
         throw new AssertionError("the node exited before serving clients: " + lines);
     }
 
-    /** Posts JSON, or gets a page where there is none. */
+    /** Sends a POST with a JSON body, or a GET if the body is empty. */
     String ask(String path, String json) throws IOException, InterruptedException {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(address.resolve(path)).timeout(PATIENCE);
@@ -87,7 +87,7 @@ final class Served implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        // Unlike the process itself, its handle leaves the log readable to the end.
+        // Stop it through the handle, because Process.destroy would close the log stream.
         process.toHandle().destroy();
         process.waitFor();
     }

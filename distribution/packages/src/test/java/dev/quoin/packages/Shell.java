@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.opentest4j.TestAbortedException;
 
-/** Commands that end by themselves, and where the packages lie. */
+/** Runs commands to completion and locates the built packages. */
 final class Shell {
-    /** A guard against a hang, not a measure. */
+    /** The timeout only guards against hangs. */
     private static final long PATIENCE_SECONDS = 240;
 
     private Shell() {}
 
-    /** This machine's package with this ending. Maven makes none while it works offline; the test is skipped then. */
+    /** Returns this machine's package with the given suffix. Skips the test if an offline build created none. */
     static Path built(String ending) throws IOException {
         try (Stream<Path> files = Files.list(Path.of(System.getProperty("quoin.packages")))) {
             return files.filter(file -> file.toString().endsWith(ending) && isForThisMachine(file.toString()))
@@ -40,7 +40,7 @@ final class Shell {
         return run("id", "-u").strip().equals("0");
     }
 
-    /** Returns what a command prints; fails when the command does. */
+    /** Returns a command's output. Fails if the command fails. */
     static String run(String... words) throws IOException, InterruptedException {
         Path output = Files.createTempFile("quoin-packages", ".out");
         try {

@@ -1,4 +1,4 @@
-/** Makes a distribution with some of the parts of this one, with a Java runtime of its own. */
+/** Builds a distribution with selected parts and a bundled Java runtime. */
 @NullMarked
 package dev.quoin.server.assemble;
 

@@ -59,7 +59,7 @@ final class ConfigFile {
         SecuritySection security = SecuritySection.of(name);
         boolean isSection = security != null || name.equals(DiscoverySection.NAME) || name.equals(SOCKETS);
         if (!isSection) {
-            // etcd reads this one from the command line alone; its sample file has a value that the flag refuses.
+            // etcd ignores this key in a file, and its sample file has a value that the flag rejects.
             if (!name.equals(DiscoveryKeys.FALLBACK)) {
                 set(name, name, value);
             }

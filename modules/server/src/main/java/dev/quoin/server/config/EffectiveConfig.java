@@ -48,7 +48,7 @@ public final class EffectiveConfig {
         return given == null ? flag.key().defaultText() : given;
     }
 
-    /** A file in which every key is explained; those that were not given are commented out, and show their defaults. */
+    /** Returns a file that describes every key. Unset keys are commented out and show their defaults. */
     public static String yaml(Settings settings, Collection<Provider> chosen) {
         StringBuilder text = new StringBuilder("""
                 # A configuration for --config-file. With it, the file is the only source: flags and variables are ignored.

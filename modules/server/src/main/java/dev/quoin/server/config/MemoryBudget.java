@@ -46,7 +46,7 @@ public final class MemoryBudget {
         return budget;
     }
 
-    /** The keys with the defaults that this budget gives them. */
+    /** Returns the keys with defaults derived from this budget. */
     ConfigSpec fit(ConfigSpec spec) {
         return parts.isEmpty() ? spec : spec.sized(part -> parts.getOrDefault(part, 0L));
     }

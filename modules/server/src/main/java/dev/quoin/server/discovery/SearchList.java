@@ -31,7 +31,7 @@ record SearchList(List<String> domains, int dots) {
         }
     }
 
-    /** Reads the lines of the file; of several lists the last counts. */
+    /** Parses the file's lines. If it has several search lists, the last one wins. */
     static SearchList of(List<String> lines) {
         List<String> domains = List.of();
         int dots = 1;

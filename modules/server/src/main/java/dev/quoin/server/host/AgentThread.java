@@ -95,7 +95,7 @@ final class AgentThread extends Thread {
             long nanos = Math.min(limit, served.timers.nanosToNext(clock));
             if (nanos > 0) {
                 LockSupport.parkNanos(this, nanos);
-                // Threads that add something from here on need not wake it again.
+                // From here on, producers need not wake this thread.
                 asleep = false;
                 yielding.maybeYield();
             }

@@ -122,7 +122,7 @@ final class Collectors {
             suppliers.put(List.of(labels), value);
         }
 
-        /** Suppliers may take locks of their own, so they are asked outside of this one. */
+        /** Suppliers may take their own locks, so they are called without holding this one. */
         void each(Shown shown) {
             Map<List<String>, DoubleSupplier> now;
             synchronized (this) {

@@ -137,12 +137,12 @@ public final class EmbeddedNode implements AutoCloseable {
         return assembly.memberId();
     }
 
-    /** Returns the log and the cluster as this member knows them. */
+    /** Returns this member's view of the log and the cluster. */
     public ConsensusStatus consensus() {
         return assembly.node().consensus();
     }
 
-    /** Returns the methods that it serves, for calls without a network. */
+    /** Returns the API handler for in-process calls. */
     public ApiHandler api() {
         return assembly.node().api();
     }

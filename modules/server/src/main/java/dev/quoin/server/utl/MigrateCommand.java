@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /**
- * {@code migrate}: copies a member's data to another backend. With the flags of etcdutl, which fits data to a version
- * of etcd, there is nothing to do.
+ * {@code migrate}: copies a member's data to another backend. etcdutl's flags for migrating to another etcd
+ * version are accepted and have no effect.
  */
 final class MigrateCommand {
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+");

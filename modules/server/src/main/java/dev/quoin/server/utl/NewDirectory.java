@@ -132,7 +132,7 @@ final class NewDirectory implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(onExit);
         } catch (IllegalStateException e) {
-            // The process is ending, and the hook does its work.
+            // The JVM is shutting down, so the hook will clean up.
             return;
         }
     }

@@ -23,7 +23,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code snapshot save}: writes the snapshot of a member that does not run. quoinctl has the same for one that does.
+ * {@code snapshot save}: saves a snapshot of a stopped member. For a running member, use quoinctl.
  */
 final class SaveCommand {
     private SaveCommand() {}

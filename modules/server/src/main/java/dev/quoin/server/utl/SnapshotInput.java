@@ -15,7 +15,7 @@ import java.nio.file.Path;
 final class SnapshotInput {
     private static final String KEYS = "decrypt-with";
 
-    /** Names the keys of an encrypted one. */
+    /** The flag for the key file of an encrypted snapshot. */
     static final Flag FLAG = Flag.string(KEYS, "", "the keys of a snapshot that was saved with --encrypt-with");
 
     private SnapshotInput() {}

@@ -22,7 +22,7 @@ class CommandLineTest {
     private static final FlagTable TABLE = new FlagTable(SPEC, List.of());
 
     @Test
-    void takesEveryFormThatGoTakes() {
+    void acceptsAllGoFlagForms() {
         assertThat(parse("--name=a", "-count", "2", "--loud", "-wait=3s"))
                 .isEqualTo(Map.of("name", "a", "count", "2", "loud", "true", "wait", "3s"));
     }

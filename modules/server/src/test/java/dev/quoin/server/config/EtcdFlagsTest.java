@@ -25,7 +25,7 @@ class EtcdFlagsTest {
     private static final String END = "<!-- end of flags -->\n";
 
     @Test
-    void everyFlagOfEtcdIsEitherOursOrRefusedByName() throws IOException {
+    void implementsOrRejectsEveryEtcdFlag() throws IOException {
         for (String name : etcd().keySet()) {
             boolean ours = NodeKeys.spec().key(name).isPresent() || name.equals("version");
             assertThat(ours != (EtcdFlags.find(name) != null)).as(name).isTrue();

@@ -151,7 +151,7 @@ class LauncherTest {
                 "256MiB | | -XX:TieredStopAtLevel=1 | all=268435456",
                 "1GiB | -XX:+UseZGC | -XX:+UseZGC | heap=268435456",
             })
-    void theOperatorsOptionsForJavaWin(String memory, String options, String last, String told) throws Exception {
+    void operatorJvmOptionsTakePrecedence(String memory, String options, String last, String told) throws Exception {
         write("lib/jvm.options", "# a comment\n-Dshipped=true\n");
         write("lib/shipped-plugins", "raft\nrocksdb\n");
         Map<String, String> variables =
@@ -178,7 +178,7 @@ class LauncherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"LANG", "LC_ALL"})
-    void jarsAreNamedInTheOrderOfTheirBytesAndTheLocaleIsKept(String variable) throws Exception {
+    void sortsJarsBytewiseAndRestoresLocale(String variable) throws Exception {
         for (String file : List.of("ab.jar", "a-c.jar", "Z.jar", "jvm.options", "training/driver.jar")) {
             write("lib/" + file, "");
         }

@@ -46,7 +46,7 @@ class NodeOptionsTest {
     }
 
     @Test
-    void socketsAndAddressesOfBothFamiliesMayBeListenedOn() {
+    void acceptsUnixIpv4AndIpv6ListenUrls() {
         NodeOptions options =
                 options("--listen-client-urls=unix://127.0.0.1:1,http://[::1]:1,http://0.0.0.0:1" + ADVERTISED);
         assertThat(options.urls().listenClient()).hasSize(3);

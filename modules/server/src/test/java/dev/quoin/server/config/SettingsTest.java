@@ -80,7 +80,7 @@ class SettingsTest {
     }
 
     @Test
-    void aFlagAndItsVariableTogetherAreRefusedAsEtcdRefusesThem() {
+    void rejectsFlagThatConflictsWithVariable() {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> read(List.of("--name=a"), Map.of("ETCD_NAME", "b")))
                 .withMessageStartingWith("conflicting environment variable \"ETCD_NAME\" is shadowed");
@@ -200,7 +200,7 @@ class SettingsTest {
 
     /** A folded YAML scalar has a trailing newline, and spaces in place of its line breaks. */
     @Test
-    void addressesMayStandOnLinesOfTheirOwn() throws IOException {
+    void acceptsUrlsOnSeparateLines() throws IOException {
         NodeOptions options = NodeOptions.of(read(file("""
                         name: m1
                         initial-advertise-peer-urls: >
@@ -311,7 +311,7 @@ class SettingsTest {
     }
 
     @Test
-    void aProviderTakesTheNodesValueOfTheSameNameUnlessGivenItsOwn() {
+    void providerInheritsNodeValueUnlessOverridden() {
         assertThat(read(List.of("--heartbeat-interval=50"), Map.of()).of(ROCK).number("heartbeat-interval"))
                 .isEqualTo(50);
         assertThat(read(List.of("--heartbeat-interval=50", "--rock-heartbeat-interval=9"), Map.of())

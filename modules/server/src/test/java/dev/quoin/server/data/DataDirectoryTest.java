@@ -151,7 +151,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aDamagedIdentityIsNeverWrittenOver() throws IOException {
+    void neverOverwritesCorruptIdentity() throws IOException {
         create();
         Path identity = path().resolve("member/identity");
         Files.writeString(identity, "quoin-data 1\n");

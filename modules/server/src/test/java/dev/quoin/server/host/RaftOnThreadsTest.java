@@ -29,7 +29,7 @@ class RaftOnThreadsTest {
     private Path folder;
 
     @Test
-    void commandsOfManyThreadsAreAppliedOnceInOrderAndFoundAgain() throws Exception {
+    void appliesConcurrentCommandsOnceInOrderAndRecoversThem() throws Exception {
         CountingMachine machine = new CountingMachine();
         List<String> applied;
         try (ConsensusNode node = open(machine)) {

@@ -13,13 +13,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Every wait is for a condition; the time limit only ends a test that hangs. */
+/** Every wait is for a condition; the timeout only guards against hangs. */
 @Timeout(60)
 class ThreadHostTest {
     private final ThreadHost host = new ThreadHost();
 
     @Test
-    void runsTasksInOrderOnAThreadOfItsName() throws Exception {
+    void runsTasksInOrderOnNamedThread() throws Exception {
         List<Integer> seen = new ArrayList<>();
         List<String> thread = new ArrayList<>();
         try (Agent agent = host.startAgent("worker", 1024, () -> {})) {
@@ -174,7 +174,7 @@ class ThreadHostTest {
     }
 
     @Test
-    void aTimerWakesAnAgentThatSleepsWithoutOne() throws Exception {
+    void newTimerWakesParkedAgent() throws Exception {
         try (Agent agent = host.startAgent("worker", 8, () -> {})) {
             for (int i = 0; i < 200; i++) {
                 CountDownLatch ran = new CountDownLatch(1);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Every wait is for a condition; the time limit only ends a test that hangs. */
+/** Every wait is for a condition; the timeout only guards against hangs. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class VisitsTest {
     private final CompletableFuture<Integer> halted = new CompletableFuture<>();
@@ -47,7 +47,7 @@ class VisitsTest {
     }
 
     @Test
-    void aVisitRunsAsTheAgentThatIsVisited() {
+    void inlineBatchRunsAsTargetAgent() {
         CompletableFuture<String> current = new CompletableFuture<>();
         visit(() -> current.complete("caller " + caller.isCurrent() + ", next " + next.isCurrent()));
         assertThat(current.join()).isEqualTo("caller false, next true");

@@ -2,7 +2,7 @@ package dev.quoin.etcd.files.bbolt;
 
 /** A bucket to be written. */
 public interface BucketSource {
-    /** Its name, not empty. */
+    /** Returns the bucket's name, which must not be empty. */
     byte[] name();
 
     /** Returns upper bounds for the rows that {@link #open} yields. */

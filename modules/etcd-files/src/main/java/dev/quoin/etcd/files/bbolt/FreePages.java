@@ -36,7 +36,7 @@ final class FreePages {
         return start + pages;
     }
 
-    /** The list, once all free pages are known. */
+    /** Encodes the free list. Call this after all free pages are known. */
     ByteBuffer page() {
         long count = runs.stream().mapToLong(Run::count).sum();
         boolean many = count >= Format.MANY;

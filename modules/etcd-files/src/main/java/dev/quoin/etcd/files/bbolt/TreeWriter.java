@@ -36,7 +36,7 @@ final class TreeWriter {
         this.nextPage = region.start();
     }
 
-    /** The next bytes of the region, whole pages; null at its end. */
+    /** Returns the next whole pages of the region, or null at its end. */
     @Nullable
     ByteBuffer next() {
         ByteBuffer made = ready.poll();
@@ -127,7 +127,7 @@ final class TreeWriter {
         return levels.get(level);
     }
 
-    /** The highest branch is the root, at its fixed place. */
+    /** Writes the top branch as the root, at its fixed position. */
     private void endTree() {
         ended = true;
         for (int level = 0; level + 1 < levels.size(); level++) {

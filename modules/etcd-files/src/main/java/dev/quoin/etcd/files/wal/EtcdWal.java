@@ -81,7 +81,7 @@ public final class EtcdWal {
         }
     }
 
-    /** The member and the cluster. */
+    /** Returns the member and cluster IDs. */
     public Metadata owner() throws IOException {
         try {
             return metadata == null ? Metadata.getDefaultInstance() : Metadata.parseFrom(metadata);
@@ -90,7 +90,7 @@ public final class EtcdWal {
         }
     }
 
-    /** Term, vote and commit index as they were written last. */
+    /** Returns the most recently written term, vote and commit index. */
     public HardState state() {
         return state;
     }

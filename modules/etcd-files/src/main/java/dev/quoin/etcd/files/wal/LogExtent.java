@@ -42,7 +42,7 @@ final class LogExtent {
             truncations.put(index, seen);
         }
         if (index > last + 1) {
-            // The files with the entries between were removed.
+            // The files that held the skipped entries were purged.
             runs.clear();
         }
         while (!runs.isEmpty() && runs.getLast().from() >= index) {

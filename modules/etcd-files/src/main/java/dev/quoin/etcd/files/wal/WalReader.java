@@ -78,7 +78,7 @@ final class WalReader implements Closeable {
         in = new DataInputStream(new BufferedInputStream(Files.newInputStream(path), BUFFER));
     }
 
-    /** A file begins with the checksum with which the one before ended. */
+    /** Checks that a file starts with the final checksum of the previous file. */
     private void link(Record record) throws WalException {
         if (crc.value() != 0 && crc.value() != record.getCrc()) {
             throw damaged(

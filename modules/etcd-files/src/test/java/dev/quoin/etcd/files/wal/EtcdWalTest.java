@@ -138,7 +138,7 @@ class EtcdWalTest {
     }
 
     @Test
-    void filesThatAreMissingAreNamed() throws IOException {
+    void reportsMissingFiles() throws IOException {
         Files.copy(file, folder.resolve("0000000000000002-0000000000000030.wal"));
         assertThatThrownBy(() -> EtcdWal.open(folder))
                 .isInstanceOf(WalException.class)
