@@ -20,7 +20,7 @@ final class RemoveSignatures {
             jars = files.filter(file -> file.toString().endsWith(".jar")).toList();
         }
         for (Path jar : jars) {
-            // Use a fixed timestamp: the AOT cache checks it, and archives should be reproducible.
+            // Preserve the timestamp: the AOT cache checks it, and archives should be reproducible.
             FileTime time = Files.getLastModifiedTime(jar);
             try (FileSystem entries = FileSystems.newFileSystem(jar)) {
                 remove(entries.getPath("META-INF"));

@@ -36,7 +36,7 @@ public final class Help {
             Usage:
               quoin config [flags]             print every setting with its value and its source
               quoin config --changed [flags]   print only the keys whose values differ from their defaults
-              quoin config --yaml [flags]      print the configuration as a file for --config-file; can be used with --changed
+              quoin config --yaml [flags]      print the settings as a file for --config-file; combines with --changed
               quoin config --check [flags]     check certificates, keys, policies and the data directory, and
                                                report errors that would prevent startup
 
