@@ -1,17 +1,17 @@
 #!/bin/sh
-# Prints the home of a JDK that can build and run Quoin, or says in one line what is missing.
-# Order: JAVA_HOME, the java on PATH, then the folders where package managers and IDEs put JDKs.
-# The version is read from the JDK's own "release" file, so that no JVM is started to find out.
+# Prints the home directory of a JDK that can build and run Quoin, or a one-line error.
+# Search order: JAVA_HOME, the java on PATH, then the directories where package managers and IDEs install JDKs.
+# The version is read from the JDK's "release" file, so that no JVM has to start.
 #
-#   find-jdk.sh         one that has a compiler
-#   find-jdk.sh java    one that runs programs is enough
+#   find-jdk.sh         requires a compiler
+#   find-jdk.sh java    accepts a runtime without a compiler
 set -u
 
 need=25
 tool=${1:-javac}
 
-# new_enough HOME: whether there is a JDK in HOME that will do; sets found to its feature release. It starts no other program,
-# because every start of a node comes through here.
+# new_enough HOME: succeeds if HOME holds a suitable JDK, and sets found to its feature release. It starts no
+# subprocess, because it runs on every member startup.
 new_enough() {
   [ -x "$1/bin/$tool" ] && [ -r "$1/release" ] || return 1
   found=
@@ -41,7 +41,7 @@ if [ -n "$java" ]; then
   if new_enough "$home"; then use "$home"; fi
 fi
 
-# The oldest release that will do wins: it is the one the build is tested with.
+# Prefer the oldest suitable release, because the build is tested with it.
 best=
 best_major=
 for home in /usr/lib/jvm/* /opt/* /opt/java/* \

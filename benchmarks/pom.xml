@@ -66,7 +66,7 @@
       <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
-      <!-- a load generator with Java's own TLS would be the one that is measured -->
+      <!-- With the JDK's TLS, the load generator would be the bottleneck. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-boringssl-static</artifactId>
       <classifier>linux-x86_64</classifier>
@@ -93,7 +93,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <!-- libraries log nothing that a report needs -->
+      <!-- Reports do not need library logs. -->
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -126,7 +126,7 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- JMH measures the core's own record and wire code, which the core exports to nobody. -->
+                <!-- JMH measures the core's record and wire code, which the core does not export. -->
                 <arg>--add-exports=dev.quoin.core/dev.quoin.core.store=dev.quoin.benchmarks</arg>
                 <arg>--add-exports=dev.quoin.core/dev.quoin.core.wire=dev.quoin.benchmarks</arg>
               </compilerArgs>

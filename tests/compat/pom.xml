@@ -23,7 +23,7 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
-      <!-- only to be built before: the tests run what was assembled, and see nothing of its inside -->
+      <!-- Only for build order: the tests run the assembled distribution as a black box. -->
       <artifactId>quoin-distribution</artifactId>
       <type>pom</type>
       <scope>test</scope>
@@ -36,7 +36,7 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
-      <!-- only to be built before: a plugin that no distribution holds -->
+      <!-- Only for build order: an optional plugin. -->
       <artifactId>quoin-transport-grpcjava</artifactId>
       <scope>test</scope>
       <exclusions>
@@ -48,7 +48,7 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
-      <!-- only to be built before: a plugin that no distribution holds -->
+      <!-- Only for build order: an optional plugin. -->
       <artifactId>quoin-transport-v2</artifactId>
       <scope>test</scope>
       <exclusions>
@@ -59,7 +59,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- a screen to look at -->
+      <!-- A terminal emulator for checking screen output. -->
       <groupId>org.jline</groupId>
       <artifactId>jline</artifactId>
       <scope>test</scope>

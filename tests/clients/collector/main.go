@@ -1,4 +1,4 @@
-// The OpenTelemetry collector with only what the test of traces needs: OTLP in, text out.
+// A minimal OpenTelemetry collector for the tracing test: it receives OTLP and prints text.
 package main
 
 import (

@@ -1,7 +1,8 @@
-"""Holds a leader's lock by the JSON gateway, with Python's own library alone, in the way of Patroni: a lease kept alive, a key that is created only
-where there is none, a watch, and another member when one is lost.
+"""Holds a leader lock through the JSON gateway as Patroni does, using only the Python standard library.
 
-Arguments: endpoints, with commas between. When it prints "kill HOST:PORT", that member is to be killed, and a line to be typed.
+It keeps a lease alive, creates a key if it is absent, watches it, and fails over when a member is lost.
+
+Argument: comma-separated endpoints. When it prints "kill HOST:PORT", kill that member and send a line to its stdin.
 """
 
 import base64
@@ -24,7 +25,7 @@ def text(value):
 
 
 class Gateway:
-    """One kept connection to one member; the next member when it breaks."""
+    """A persistent connection to one member that fails over to the next member."""
 
     def __init__(self, endpoints):
         self.endpoints = list(endpoints)
@@ -59,7 +60,7 @@ class Gateway:
 
 
 def watch(endpoint, key, revision, events):
-    """Hands on what happens to a key, one line of the answer after the other."""
+    """Reads the streaming response line by line and queues the events for a key."""
     connection = http.client.HTTPConnection(endpoint, timeout=PATIENCE)
     request = {"create_request": {"key": b64(key), "start_revision": revision}}
     connection.request("POST", "/v3/watch", json.dumps(request))
@@ -73,7 +74,7 @@ def watch(endpoint, key, revision, events):
 
 
 def acquire(gateway, name, lease):
-    """Takes the lock if nobody has it."""
+    """Acquires the lock if it is free."""
     key = b64("service/leader")
     answer = gateway.call(
         "/kv/txn",

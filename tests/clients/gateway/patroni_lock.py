@@ -1,6 +1,6 @@
-"""Two nodes of Patroni, without their PostgreSQL, compete for the leader's lock by Patroni's own client.
+"""Two Patroni nodes, without PostgreSQL, compete for the leader lock using Patroni's own client.
 
-Arguments: endpoints, with commas between. When it prints "kill HOST:PORT", that member is to be killed, and a line to be typed.
+Argument: comma-separated endpoints. When it prints "kill HOST:PORT", kill that member and send a line to its stdin.
 """
 
 import logging
@@ -15,7 +15,7 @@ logging.basicConfig(level=logging.WARNING)
 
 
 def say(line):
-    # At once, because Patroni's threads log meanwhile.
+    # Use a single write, because Patroni's threads log concurrently.
     sys.stdout.write(line + "\n")
     sys.stdout.flush()
 

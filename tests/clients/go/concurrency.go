@@ -14,7 +14,7 @@ import (
 
 const shortTTL = 5
 
-// Two sessions want a lock: one has it, the other is told so, waits, and gets it; a session that ends lets go of it.
+// locks checks that a second session fails to take a held lock, waits, and acquires it when the first session closes.
 func locks(ctx context.Context, client *clientv3.Client) error {
 	first, err := concurrency.NewSession(client, concurrency.WithTTL(shortTTL))
 	if err != nil {
@@ -49,7 +49,7 @@ func locks(ctx context.Context, client *clientv3.Client) error {
 	return wanted.Unlock(ctx)
 }
 
-// A leader is elected, says something, resigns; the next one follows, and whoever observes sees it all in order.
+// elections checks that an observer sees a campaign, a proclamation and the successor's election, in order.
 func elections(ctx context.Context, client *clientv3.Client) error {
 	first, err := concurrency.NewSession(client, concurrency.WithTTL(shortTTL))
 	if err != nil {
@@ -94,7 +94,7 @@ func elections(ctx context.Context, client *clientv3.Client) error {
 	return two.Resign(ctx)
 }
 
-// Many move money between accounts at once: none is lost, at every isolation.
+// stm checks that concurrent transfers between accounts preserve the total at each isolation level.
 func stm(ctx context.Context, client *clientv3.Client) error {
 	for _, isolation := range []concurrency.Isolation{
 		concurrency.SerializableSnapshot, concurrency.Serializable, concurrency.RepeatableReads,

@@ -1,5 +1,5 @@
-// Asks a server by etcd's own Go client and the packages that come with it. Prints one line for each part; ends with 1
-// if one failed.
+// Tests a server with etcd's Go client and its helper packages. Prints one line per check, and exits with 1 if any
+// check fails.
 package main
 
 import (

@@ -9,7 +9,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-// With users and roles on, a reader may read its range and nothing else. They are off again at the end.
+// users checks that with authentication enabled, a reader can read only its own range. It disables authentication
+// again.
 func users(ctx context.Context, client *clientv3.Client) error {
 	if err := makeUsers(ctx, client); err != nil {
 		return err

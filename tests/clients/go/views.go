@@ -12,7 +12,7 @@ import (
 	"go.etcd.io/etcd/client/v3/ordering"
 )
 
-// Two caches of the same keys: a change by one takes the key back from the other.
+// leasingCache checks that a write through one cache invalidates the key in the other.
 func leasingCache(ctx context.Context, client *clientv3.Client) error {
 	one, closeOne, err := leasing.NewKV(client, "clients/leasing/")
 	if err != nil {
@@ -53,7 +53,7 @@ func leasingCache(ctx context.Context, client *clientv3.Client) error {
 	return nil
 }
 
-// A mirror has what was there, then what comes.
+// mirrored checks that a mirror receives the existing keys and then later updates.
 func mirrored(ctx context.Context, client *clientv3.Client) error {
 	const keys = 2500
 	for i := range keys {
@@ -87,7 +87,7 @@ func mirrored(ctx context.Context, client *clientv3.Client) error {
 	return fmt.Errorf("no update came")
 }
 
-// A client that sees only what lies under a prefix, also as a whole, in watches and in leases.
+// namespaced checks that a namespaced client sees only its prefix in full ranges, watches and leases.
 func namespaced(ctx context.Context, client *clientv3.Client) error {
 	kv := namespace.NewKV(client.KV, "clients/space/")
 	follow, stop := context.WithCancel(ctx)
@@ -126,7 +126,7 @@ func namespaced(ctx context.Context, client *clientv3.Client) error {
 	return expect("the key from outside", string(outside.Kvs[0].Value), "1")
 }
 
-// Revisions never go back, also for serializable reads.
+// ordered checks that revisions never decrease, even for serializable reads.
 func ordered(ctx context.Context, client *clientv3.Client) error {
 	kv := ordering.NewKV(client.KV, func(clientv3.Op, clientv3.OpResponse, int64) error {
 		return fmt.Errorf("a revision went back")
@@ -146,7 +146,7 @@ func ordered(ctx context.Context, client *clientv3.Client) error {
 	return nil
 }
 
-// A whole backup can be read to its end.
+// snapshot checks that a complete snapshot can be read.
 func snapshot(ctx context.Context, client *clientv3.Client) error {
 	backup, err := client.Snapshot(ctx)
 	if err != nil {

@@ -1,4 +1,4 @@
-// Asks a server by etcd3, the etcd client for Node. Prints one line for each part; ends with 1 if one failed.
+// Tests a server with etcd3, the etcd client for Node. Prints one line per check, and exits with 1 if any check fails.
 const assert = require('node:assert');
 const { Etcd3, EtcdLockFailedError } = require('etcd3');
 

@@ -1,4 +1,4 @@
-"""Asks a server by etcd-sdk-python. Prints one line for each part; ends with 1 if one failed."""
+"""Tests a server with etcd-sdk-python. Prints one line per check, and exits with 1 if any check fails."""
 
 import io
 import sys

@@ -1,4 +1,4 @@
-//! Asks a server by etcd-client. Prints one line for each part; ends with 1 if one failed.
+//! Tests a server with etcd-client. Prints one line per check, and exits with 1 if any check fails.
 
 use etcd_client::{
     Client, Compare, CompareOp, DeleteOptions, Error, EventType, GetOptions, LockOptions, PutOptions,

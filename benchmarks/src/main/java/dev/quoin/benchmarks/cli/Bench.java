@@ -33,7 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Measures one server that runs, or starts several in turn and compares them. */
+/** Measures a running server, or starts several servers in turn and compares them. */
 @Command(
         name = "bench",
         sortOptions = false,
@@ -68,13 +68,10 @@ public final class Bench implements Callable<Integer> {
 
     private Map<String, String> machine = Map.of();
 
-    /** For the command line. */
+    /** Creates the command. */
     public Bench() {}
 
-    /**
-     * Runs the command line and ends the process with its exit code: 0, 1 when the run failed, 2 when it was not
-     * understood.
-     */
+    /** Runs the command and exits with 0 on success, 1 if the run failed, or 2 on a usage error. */
     public static void main(String[] arguments) {
         System.exit(commandLine().execute(arguments));
     }
@@ -135,7 +132,7 @@ public final class Bench implements Callable<Integer> {
         return findings.phases().stream().mapToLong(PhaseRow::errors).sum() == 0 ? 0 : FAILED;
     }
 
-    /** Before the first figure, so that nobody waits for one that is worth nothing. */
+    /** Warns before measuring, so that the user does not wait for unreliable results. */
     private void warnIfBusy() {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         Caveats.busy(machine).ifPresent(warning -> command.getErr().println("bench: " + warning));

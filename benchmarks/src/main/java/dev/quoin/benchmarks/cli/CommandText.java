@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The command as a report shows it: what repeats the run on another machine, without the files of this one. */
+/** Formats the command line for a report. Omits local paths, so that the run can be repeated on another machine. */
 final class CommandText {
     private static final Set<String> OF_THIS_MACHINE =
             Set.of("--json", "--html", "--markdown", "--work-dir", "--quoin", "--pid");

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
-/** Durations as people write them: {@code 500ms}, {@code 10s}, {@code 1m30s}. */
+/** Parses durations such as {@code 500ms}, {@code 10s} and {@code 1m30s}. */
 final class Durations {
     private static final Pattern MILLIS = Pattern.compile("(\\d+)ms");
 

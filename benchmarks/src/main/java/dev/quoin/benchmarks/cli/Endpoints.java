@@ -2,7 +2,7 @@ package dev.quoin.benchmarks.cli;
 
 import java.net.InetSocketAddress;
 
-/** Addresses as etcdctl takes them: {@code host:port}, with or without {@code http://}. */
+/** Parses addresses in etcdctl's format: {@code host:port}, with or without {@code http://}. */
 final class Endpoints {
     private static final String SCHEME = "http://";
     private static final int MAX_PORT = 65_535;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Puts several earlier runs of the same servers together. */
+/** Combines several earlier runs of the same servers into one report. */
 @Command(
         name = "join",
         mixinStandardHelpOptions = true,

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
-/** What is asked of the servers. */
+/** Options that define the load. */
 final class LoadOptions {
     @Option(
             names = "--workload",
@@ -175,7 +175,7 @@ final class LoadOptions {
         return plan.auth() ? "on; every request carries a token" + except : "off";
     }
 
-    /** For the report. */
+    /** Returns the settings that the report lists. */
     static Map<String, String> describe(Plan plan) {
         LoadShape shape = plan.shape();
         Map<String, String> facts = new LinkedHashMap<>();

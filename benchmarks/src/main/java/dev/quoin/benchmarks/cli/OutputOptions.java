@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where reports go, beside the terminal. */
+/** Options for report files, which are written in addition to the terminal output. */
 final class OutputOptions {
     @Option(names = "--json", paramLabel = "FILE", description = "write every round as JSON")
     @Nullable
@@ -30,7 +30,7 @@ final class OutputOptions {
         write(markdown, MarkdownReport.of(report));
     }
 
-    /** Writes a file and the folders above it, if the file was asked for. */
+    /** Writes a file, creating its parent directories. Does nothing if {@code file} is null. */
     static void write(@Nullable Path file, String text) throws IOException {
         if (file == null) {
             return;

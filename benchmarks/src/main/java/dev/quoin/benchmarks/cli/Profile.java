@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Shows where a running JVM spends its CPU, whoever makes the load. */
+/** Profiles the CPU usage of a running JVM. Generates no load itself. */
 @Command(
         name = "profile",
         mixinStandardHelpOptions = true,

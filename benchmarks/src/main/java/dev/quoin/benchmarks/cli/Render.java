@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Shows an earlier run again. */
+/** Renders the report of an earlier run. */
 @Command(
         name = "render",
         mixinStandardHelpOptions = true,
@@ -41,7 +41,7 @@ final class Render implements Callable<Integer> {
         return 0;
     }
 
-    /** The report in a file, which an error names. */
+    /** Reads a JSON report. Error messages include the file name. */
     static Report read(Path file) throws IOException {
         String text = Files.readString(file);
         try {

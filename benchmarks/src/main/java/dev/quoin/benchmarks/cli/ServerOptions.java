@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
-/** Which servers are measured: one that runs, or several that are started. */
+/** Options that select the servers: either one running server, or several that the benchmark starts. */
 final class ServerOptions {
     private static final List<String> ONLY_COMPARED = List.of(
             "--baseline",
@@ -72,7 +72,7 @@ final class ServerOptions {
                     + "which show small differences; no figures of starts and of memory at rest")
     boolean keepRunning;
 
-    /** Refuses what does not go together. */
+    /** Rejects conflicting options. */
     void check(ParseResult given) {
         if (compare.isEmpty() == (endpoint == null)) {
             throw new IllegalArgumentException(

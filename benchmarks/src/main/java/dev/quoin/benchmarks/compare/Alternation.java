@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All servers stay up, and only the load goes round. Turns then lie seconds apart, which shows small differences on a
- * machine whose speed changes. A turn ends when its server is quiet: work that it has put off counts for it.
+ * Keeps all servers running and directs the load at each in turn. The measurements are then only seconds apart, which
+ * reveals small differences on a machine whose speed drifts. A measurement ends when the server is idle again, so
+ * deferred work is charged to it.
  */
 final class Alternation {
     private static final Duration LOOK = Duration.ofMillis(50);

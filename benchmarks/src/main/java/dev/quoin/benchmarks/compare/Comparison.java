@@ -6,12 +6,14 @@ import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
 import java.util.List;
 
-/** All servers, one at a time, in turn: A B C, A B C, so that what changes on the machine meanwhile changes for all. */
+/**
+ * Measures the servers one at a time in interleaved order (A B C, A B C), so that machine drift affects all equally.
+ */
 public final class Comparison {
     private final Plan plan;
     private final List<ServerSpec> servers;
 
-    /** Of servers, each named once. */
+    /** Creates a comparison of servers with distinct labels. */
     public Comparison(Plan plan, List<ServerSpec> servers) {
         this.plan = plan;
         this.servers = List.copyOf(servers);

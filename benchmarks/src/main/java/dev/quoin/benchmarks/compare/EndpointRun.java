@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The load against a server that somebody else started, and that is left as it is but for the keys written. */
+/**
+ * Runs the load against an externally started server. Apart from the keys it writes, it leaves the server unchanged.
+ */
 public final class EndpointRun {
     private static final Duration FILL_LIMIT = Duration.ofHours(1);
 
@@ -22,7 +24,7 @@ public final class EndpointRun {
     private final @Nullable ProcessAccount account;
     private @Nullable LoadShape filled;
 
-    /** With the account of the server's process, if it is on this machine and known. */
+    /** Creates a run. {@code account} is null unless the server's process is local and known. */
     public EndpointRun(Plan plan, InetSocketAddress address, @Nullable ProcessAccount account) {
         this.plan = plan;
         this.address = address;

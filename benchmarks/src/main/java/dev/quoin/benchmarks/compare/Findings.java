@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** Collects what is measured, and tells whoever watches as it comes. */
+/** Collects measurements and prints progress as they arrive. */
 public final class Findings {
     private final List<PhaseRow> phases = new ArrayList<>();
     private final List<ServerRow> states = new ArrayList<>();
     private final List<CpuProfile> profiles = new ArrayList<>();
     private final PrintWriter watcher;
 
-    /** Tells the watcher one line for each finding. */
+    /** Creates a collector that prints one line per measurement to the writer. */
     public Findings(PrintWriter watcher) {
         this.watcher = watcher;
     }
 
-    /** Tells nobody. */
+    /** Returns a collector that prints nothing. */
     static Findings unseen() {
         return new Findings(new PrintWriter(Writer.nullWriter()));
     }
@@ -62,7 +62,7 @@ public final class Findings {
         profiles.add(profile);
     }
 
-    /** The most memory that a server had resident in any phase of a round. */
+    /** Returns a server's peak resident memory over all phases of a round. */
     long peakBytes(int round, String server) {
         return phases.stream()
                 .filter(row -> row.round() == round && row.server().equals(server))
@@ -78,7 +78,7 @@ public final class Findings {
         return List.copyOf(phases);
     }
 
-    /** The servers at rest. */
+    /** Returns the measurements of the idle servers. */
     public List<ServerRow> states() {
         return List.copyOf(states);
     }

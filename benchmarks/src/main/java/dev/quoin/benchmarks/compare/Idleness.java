@@ -10,9 +10,9 @@ import java.util.Map;
 final class Idleness {
     private Idleness() {}
 
-    /** Waits, and returns the share of one core that the server used meanwhile. */
+    /** Waits for the given time and returns the server's CPU usage during it, as a percentage of one core. */
     static double percent(ProcessAccount account, Duration time) throws IOException {
-        // A quiet server uses less than the account of whole processes resolves.
+        // Use per-thread counters: the per-process counter is too coarse for an idle server.
         Map<String, Long> before = account.cpuNanosByThread();
         long start = System.nanoTime();
         rest(time);

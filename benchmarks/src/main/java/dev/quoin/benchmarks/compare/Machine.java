@@ -14,13 +14,13 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Facts about the machine that a reader of the figures needs. */
+/** Collects the machine details that are needed to interpret the results. */
 public final class Machine {
     private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
     private static final Path LOAD_AVERAGE = Path.of("/proc/loadavg");
     private static final Path MEMORY_INFO = Path.of("/proc/meminfo");
 
-    /** About what 64 puts of 256 bytes take in a log. */
+    /** The approximate log size of 64 puts of 256 bytes. */
     private static final int SYNCED_BYTES = 16 << 10;
 
     private static final int SYNCS = 201;
@@ -28,7 +28,7 @@ public final class Machine {
 
     private Machine() {}
 
-    /** By name, in the order to show them; the folder is where data directories will be. */
+    /** Returns the details by name, in display order. The path is the parent of the data directories. */
     public static Map<String, String> facts(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             throw new NoSuchFileException(folder.toString(), null, "no such folder");
@@ -46,7 +46,7 @@ public final class Machine {
         return facts;
     }
 
-    /** The median time; no server that keeps what it acknowledges can be faster with a batch of that size. */
+    /** Returns the median time of a write and sync. A durable server cannot commit a batch of this size any faster. */
     private static long syncMicros(Path folder) throws IOException {
         Path file = Files.createTempFile(folder, "sync", ".tmp");
         long[] nanos = new long[SYNCS];

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Puts beside a compaction or a snapshot: the same load right before it, and from its request until its end. */
+/** Measures puts before and during a compaction or a snapshot, with the same load in both phases. */
 final class MaintenanceVisit {
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
@@ -34,7 +34,7 @@ final class MaintenanceVisit {
         this.findings = findings;
     }
 
-    /** Removes what is superseded, on a server that is filled and has come to some revision at least. */
+    /** Measures a compaction on a prefilled server that has reached at least {@code revision}. */
     void compaction(ServerProcess server, long revision) throws IOException {
         try (LoadGenerator load = new LoadGenerator(connector, server.addresses(), plan.shape())) {
             long upTo = revision + supersede(load);
@@ -46,7 +46,7 @@ final class MaintenanceVisit {
         }
     }
 
-    /** Takes a snapshot of a server that is filled, and throws it away. */
+    /** Measures a snapshot of a prefilled server. The snapshot is discarded. */
     void snapshot(ServerProcess server) throws IOException {
         try (LoadGenerator load = new LoadGenerator(connector, server.addresses(), plan.shape())) {
             SnapshotRequest request = SnapshotRequest.getDefaultInstance();
@@ -76,7 +76,7 @@ final class MaintenanceVisit {
                         .formatted(workload, during.seconds(), during.p99Micros() / before.p99Micros()));
     }
 
-    /** The last version of each key stays, so that so many more are written. */
+    /** Writes the revisions to compact, plus one per key, because compaction keeps each key's latest version. */
     private long supersede(LoadGenerator load) throws IOException {
         long puts = plan.superseded() + plan.shape().keys();
         findings.progress(round, label, "superseding " + plan.superseded() + " revisions");

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Measures one phase: takes the accounts of both processes before it and after it. */
+/** Measures one phase by reading the resource usage of the server and the load generator before and after it. */
 final class PhaseMeter {
     private static final double NANOS_PER_MICRO = 1e3;
 
@@ -76,7 +76,8 @@ final class PhaseMeter {
 
     private static List<CurvePoint> curve(PhaseResult result) {
         List<CurvePoint> points = new ArrayList<>();
-        // Each step halves what is left to 100 percent, so that a logarithmic axis gets evenly spaced points.
+        // Each step shrinks the distance to 100% by a constant factor, so the points are evenly spaced on a logarithmic
+        // axis.
         for (double rest = 100; rest > 0.001 && result.requests() > 0; rest /= 1.5) {
             points.add(new CurvePoint(100 - rest, result.micros(100 - rest)));
         }

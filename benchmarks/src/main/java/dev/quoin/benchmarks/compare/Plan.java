@@ -7,21 +7,21 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What is measured for each server.
+ * The measurements to run on each server.
  *
- * @param coldRequests how many requests right after a start are measured apart; 0 for none
- * @param busy how long many clients ask first, before the warm-up; zero for not at all
- * @param warmUp load that is not measured, before each workload
- * @param time the longest that a measured phase takes
- * @param requests the most requests of a measured phase
- * @param idle how long a server is watched without load; zero for not at all
- * @param restart whether a server is started again on its data at the end, to measure that
- * @param superseded how many revisions a measured compaction removes
- * @param profile whether to repeat each workload with the profiler, for servers that are JVMs
- * @param members how many members each server has
- * @param auth whether users are on, and the load is that of a user
- * @param withoutAuth labels of servers at which users stay off all the same
- * @param folder where data directories are made
+ * @param coldRequests the number of requests after startup that are measured separately; 0 for none
+ * @param busy the duration of high-concurrency load before the warm-up; zero to skip it
+ * @param warmUp the duration of unmeasured load before each workload
+ * @param time the maximum duration of a measured phase
+ * @param requests the maximum number of requests in a measured phase
+ * @param idle how long to measure the server without load; zero to skip it
+ * @param restart whether to measure a restart on the existing data at the end
+ * @param superseded the number of revisions that a measured compaction removes
+ * @param profile whether to repeat each workload under the profiler (JVM servers only)
+ * @param members the number of members in each cluster
+ * @param auth whether to enable authentication and send the load as a user
+ * @param withoutAuth the labels of servers on which authentication stays disabled
+ * @param folder the parent of the data directories
  */
 public record Plan(
         List<Workload> workloads,
@@ -43,7 +43,7 @@ public record Plan(
     private static final int REHEARSAL_KEYS = 10_000;
     private static final Duration REHEARSAL = Duration.ofSeconds(3);
 
-    /** Refuses what cannot be run, naming the option. */
+    /** Validates the plan. Error messages name the offending option. */
     public Plan {
         workloads = List.copyOf(workloads);
         withoutAuth = List.copyOf(withoutAuth);
@@ -80,7 +80,7 @@ public record Plan(
         }
     }
 
-    /** The same in short, after which the load generator itself is compiled. */
+    /** Returns a shortened plan that warms up the load generator's own JVM. */
     Plan rehearsal() {
         long keys = Math.min(shape.keys(), Math.max(shape.listKeys(), REHEARSAL_KEYS));
         Duration brief = time.compareTo(REHEARSAL) < 0 ? time : REHEARSAL;
@@ -103,7 +103,7 @@ public record Plan(
                 folder);
     }
 
-    /** Whether the load on a server is that of a user. */
+    /** Returns true if authentication is enabled on the given server. */
     boolean hasUsers(String label) {
         return auth && !withoutAuth.contains(label);
     }

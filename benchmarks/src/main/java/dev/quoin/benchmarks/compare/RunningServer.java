@@ -12,9 +12,9 @@ import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A server that was started empty, and is made ready for one workload after the other. Deleted when it is closed. */
+/** A server that starts empty and is prepared for each workload in turn. Closing it deletes its data. */
 final class RunningServer implements AutoCloseable {
-    /** Guards against a server that hardly moves; a healthy one is done long before. */
+    /** A timeout for stalled servers. A healthy server finishes much sooner. */
     private static final Duration FILL_LIMIT = Duration.ofHours(1);
 
     private final Plan plan;
@@ -41,7 +41,7 @@ final class RunningServer implements AutoCloseable {
         }
     }
 
-    /** Switches users on, if the plan has them. */
+    /** Enables authentication if the plan requires it. */
     void enableUsers() throws IOException {
         if (plan.hasUsers(spec.label())) {
             token = new Users(process.addresses().getFirst()).enable();
@@ -61,7 +61,7 @@ final class RunningServer implements AutoCloseable {
         return home;
     }
 
-    /** The revision behind all that was filled in. */
+    /** Returns the revision after prefilling. */
     long filledRevision() {
         return 1 + fillRevisions;
     }
@@ -71,7 +71,7 @@ final class RunningServer implements AutoCloseable {
         process = ServerProcess.start(home, connector);
     }
 
-    /** Puts the keys of a workload, unless they are there; returns whether it did. */
+    /** Writes the keys that a workload needs, unless they exist. Returns true if it wrote them. */
     boolean fill(Workload workload, int round, Findings findings) throws IOException {
         LoadShape shape = workload.shape(plan.shape());
         if (!workload.needsData() || filled != null && filled.hasSameData(shape)) {
@@ -89,7 +89,7 @@ final class RunningServer implements AutoCloseable {
         return true;
     }
 
-    /** Lets many clients ask, if the plan says so. */
+    /** Runs the high-concurrency load before the warm-up, if the plan has one. */
     void keepBusy(Workload workload) throws IOException {
         if (!plan.busy().isZero()) {
             try (LoadGenerator load = connect(workload.shape(plan.shape().busy()))) {
@@ -99,7 +99,7 @@ final class RunningServer implements AutoCloseable {
         }
     }
 
-    /** Opens connections as this server wants them. */
+    /** Opens connections with this server's token and TLS setting. */
     LoadGenerator connect(LoadShape shape) throws IOException {
         connector.token(token);
         connector.tls(spec.tls());

@@ -12,7 +12,9 @@ import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
 import java.time.Duration;
 
-/** One server in one round: started empty, put through every workload, watched at rest, stopped and deleted. */
+/**
+ * Measures one server in one round: starts it empty, runs every workload, measures it idle, then stops and deletes it.
+ */
 final class ServerVisit {
     private static final Duration COLD_LIMIT = Duration.ofMinutes(2);
     private static final Duration SETTLE = Duration.ofSeconds(2);

@@ -8,11 +8,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
-/** Turns authentication on at a server, over the JSON gateway that every server of the comparison has. */
+/** Enables authentication on a server through the JSON gateway, which all compared servers have. */
 final class Users {
     private static final String ROOT = "{\"name\":\"root\",\"password\":\"root\"}";
     private static final String USER = "{\"name\":\"bench\",\"password\":\"bench\"}";
-    /** All keys: from the smallest one on. */
+    /** Grants read and write access to the entire key space. */
     private static final String EVERYTHING =
             "{\"name\":\"bench\",\"perm\":{\"permType\":\"READWRITE\",\"key\":\"AA==\",\"range_end\":\"AA==\"}}";
 
@@ -25,7 +25,7 @@ final class Users {
     }
 
     /**
-     * Makes a user who may read and write all keys, without being root, and turns authentication on.
+     * Creates a non-root user with read and write access to all keys, and enables authentication.
      *
      * @return the user's token
      */

@@ -1,4 +1,4 @@
-/** Runs the same load against several servers in turn, and writes down what each of them used for it. */
+/** Runs the same load against several servers in turn and records their resource usage. */
 @NullMarked
 package dev.quoin.benchmarks.compare;
 

@@ -10,7 +10,7 @@ import io.netty.util.AsciiString;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 
-/** Hands the frames that mean something to a gRPC client to its connection. */
+/** Forwards the HTTP/2 frames that matter to a gRPC client to the connection. */
 final class AnswerFrames extends Http2FrameAdapter {
     private static final AsciiString STATUS = AsciiString.cached("grpc-status");
     private static final AsciiString MESSAGE = AsciiString.cached("grpc-message");
@@ -63,7 +63,7 @@ final class AnswerFrames extends Http2FrameAdapter {
         return new GrpcStatus(Integer.parseInt(code.toString()), message == null ? "" : decoded(message.toString()));
     }
 
-    /** Undoes gRPC's percent-encoding, which unlike that of forms leaves the plus sign alone. */
+    /** Decodes gRPC's percent-encoding. Unlike form encoding, it does not treat a plus sign as a space. */
     private static String decoded(String message) {
         return URLDecoder.decode(message.replace("+", "%2B"), StandardCharsets.UTF_8);
     }

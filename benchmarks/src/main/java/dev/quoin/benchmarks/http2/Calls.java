@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** The calls on one connection: those on a stream, and those that wait because the server takes no more at a time. */
+/** The calls on one connection: those with an open stream, and those queued by the server's concurrent stream limit. */
 final class Calls {
     private final IntObjectHashMap<GrpcCall> open = new IntObjectHashMap<>();
     private final Deque<GrpcCall> queued = new ArrayDeque<>();
@@ -52,7 +52,7 @@ final class Calls {
         }
     }
 
-    /** Hands on what came for a call; answers how much to grant it anew, or 0. */
+    /** Delivers received data to its call. Returns the size of the window update to send, or 0. */
     int received(int stream, ByteBuf data, int padding, int grantAt) {
         GrpcCall call = open.get(stream);
         if (call == null) {
@@ -93,7 +93,7 @@ final class Calls {
         flow.resume(out);
     }
 
-    /** The server takes more, of one stream or, for stream 0, of all. */
+    /** Applies a window update to one stream, or to the connection if {@code stream} is 0. */
     void widen(int stream, int bytes, FrameOutput out) {
         GrpcCall call = open.get(stream);
         if (stream == 0) {

@@ -5,7 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import java.nio.charset.StandardCharsets;
 
-/** Collects the frames that one connection has to send, so that all of them leave in one write. */
+/** Buffers a connection's outgoing frames, so that they are sent in one write. */
 final class FrameOutput {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 

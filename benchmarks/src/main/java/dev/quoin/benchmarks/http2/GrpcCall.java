@@ -4,11 +4,11 @@ import dev.quoin.protocol.method.EtcdMethods;
 import io.netty.buffer.ByteBuf;
 
 /**
- * A call that can be made again and again, so that a running load allocates nothing for each request. It belongs to one
- * connection, and is touched by that connection's event loop only.
+ * A reusable call, which lets the load generator avoid allocating per request. It belongs to one connection and is
+ * accessed only on that connection's event loop.
  */
 public abstract class GrpcCall {
-    /** The gRPC frame before a message: not compressed, and four bytes of length. */
+    /** The size of the gRPC message prefix: a compression flag and a 4-byte length. */
     public static final int PREFIX_BYTES = 5;
 
     private EtcdMethods method = EtcdMethods.KV_RANGE;
@@ -20,13 +20,13 @@ public abstract class GrpcCall {
     private long sendWindow;
     private int unacknowledged;
 
-    /** For subclasses. */
+    /** Creates a call without a request. */
     protected GrpcCall() {}
 
     /**
-     * Says what to ask next.
+     * Sets the next request.
      *
-     * @param frame the message with its gRPC prefix; not to be changed until the call is answered
+     * @param frame the message with its gRPC prefix; must not change until the call completes
      */
     protected final void ask(EtcdMethods method, byte[] frame) {
         this.method = method;
@@ -34,25 +34,25 @@ public abstract class GrpcCall {
     }
 
     /**
-     * The call ended; {@link #received} holds until it is started again, which may be done from here. Runs on the event
-     * loop.
+     * Called on the event loop when the call completes. {@link #received} stays valid until the call is restarted,
+     * which this method may do.
      */
     protected abstract void answered(GrpcStatus status);
 
-    /** Sees bytes of the answer as they come; they are valid during this call only. */
+    /** Called with response bytes as they arrive. The buffer is valid only until this method returns. */
     protected void read(ByteBuf data) {}
 
-    /** Whether the client may ask further on the same stream, by {@link GrpcConnection#askMore}. */
+    /** Returns true if the client may send more requests on the same stream with {@link GrpcConnection#askMore}. */
     protected boolean isOpenEnded() {
         return false;
     }
 
-    /** Whether all that was asked so far has left. */
+    /** Returns true if all request bytes have been sent. */
     protected final boolean isSent() {
         return unsent() == 0;
     }
 
-    /** How many bytes of messages, with their prefixes, the answer had so far. */
+    /** Returns the number of response bytes received so far, including gRPC prefixes. */
     protected final long received() {
         return received;
     }
@@ -102,7 +102,9 @@ public abstract class GrpcCall {
         sendWindow -= bytes;
     }
 
-    /** Counts what came; answers how much to grant the server anew, 0 while it is too little to be worth a frame. */
+    /**
+     * Counts received bytes. Returns the size of the window update to send, or 0 if it is still below {@code grantAt}.
+     */
     final int markReceived(int bytes, int padding, int grantAt) {
         received += bytes;
         unacknowledged += bytes + padding;

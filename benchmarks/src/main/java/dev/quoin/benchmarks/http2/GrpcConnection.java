@@ -14,14 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/2 connection and the calls on it. Everything runs on its event loop. What is written while input is being
- * read leaves when that input is exhausted; after {@link #start} from elsewhere on the loop, call {@link #flush}.
+ * One HTTP/2 connection and its calls, confined to one event loop. Frames written during a read are flushed when the
+ * read completes. After calling {@link #start} at any other time, call {@link #flush}.
  */
 public final class GrpcConnection extends ByteToMessageDecoder {
-    /**
-     * How much of one answer may be under way; gRPC clients that tune themselves arrive at this order on a fast
-     * network.
-     */
+    /** The receive window per stream. Auto-tuning gRPC clients reach about this size on a fast network. */
     private static final int STREAM_WINDOW = 1 << 20;
 
     private static final int CONNECTION_WINDOW = 16 << 20;
@@ -38,46 +35,46 @@ public final class GrpcConnection extends ByteToMessageDecoder {
     private boolean open = true;
 
     /**
-     * For a channel that is about to connect.
+     * Creates the handler for a channel that is about to connect.
      *
-     * @param ready completed when the server has said its settings, or with the reason why it will not
+     * @param ready completed when the server's settings arrive, or exceptionally if the connection fails first
      */
     GrpcConnection(String authority, String token, CompletableFuture<GrpcConnection> ready) {
         calls = new Calls(authority, token);
         this.ready = ready;
     }
 
-    /** Whether a call may be started. */
+    /** Returns true if new calls may be started. */
     public boolean isOpen() {
         return open;
     }
 
-    /** The event loop on which all else has to be called. */
+    /** Returns the event loop on which all other methods must be called. */
     public EventExecutor executor() {
         return context().executor();
     }
 
-    /** Makes a call; it waits while the server takes no more calls at a time. */
+    /** Starts a call, or queues it if the server's concurrent stream limit is reached. */
     public void start(GrpcCall call) {
         calls.start(call, output());
     }
 
-    /** Sends what a call that goes on asks next; all that it asked before must have left. */
+    /** Sends the next request of a streaming call. Its previous request must have been sent completely. */
     public void askMore(GrpcCall call) {
         calls.more(call, output());
     }
 
-    /** Ends a call from this side; it is told nothing more. */
+    /** Cancels a call. It receives no further callbacks. */
     public void cancel(GrpcCall call) {
         calls.cancel(call, output());
     }
 
-    /** Sends what was written. */
+    /** Sends the buffered frames. */
     public void flush() {
         output().flush();
     }
 
-    /** Ends the connection and all calls on it. */
+    /** Closes the connection and fails its open calls. */
     public void close() {
         context().close();
     }

@@ -37,7 +37,7 @@ public final class GrpcConnector implements AutoCloseable {
     private volatile String token = "";
     private volatile @Nullable SslContext tls;
 
-    /** With a number of event loops, each a thread. */
+    /** Creates a connector with the given number of event loop threads. */
     public GrpcConnector(int threads) {
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
@@ -45,12 +45,12 @@ public final class GrpcConnector implements AutoCloseable {
         channelType = epoll ? EpollSocketChannel.class : NioSocketChannel.class;
     }
 
-    /** Names a user by a token, on connections that are made from now on; empty for nobody. */
+    /** Sets the authentication token for new connections. An empty string means no authentication. */
     public void token(String ofUser) {
         token = ofUser;
     }
 
-    /** Whether connections that are made from now on use TLS. Any certificate will do. */
+    /** Enables or disables TLS for new connections. Server certificates are not verified. */
     public void tls(boolean on) throws SSLException {
         tls = on
                 ? SslContextBuilder.forClient()
@@ -65,9 +65,7 @@ public final class GrpcConnector implements AutoCloseable {
                 : null;
     }
 
-    /**
-     * Connects to an address that is given by numbers or resolved when it was made; done when the server speaks HTTP/2.
-     */
+    /** Connects to a resolved address. The future completes when the server's HTTP/2 settings arrive. */
     public CompletableFuture<GrpcConnection> connect(InetSocketAddress address) {
         CompletableFuture<GrpcConnection> ready = new CompletableFuture<>();
         String authority = address.getHostString() + ":" + address.getPort();

@@ -1,10 +1,10 @@
 package dev.quoin.benchmarks.http2;
 
 /**
- * How a call ended.
+ * The final status of a call.
  *
- * @param code gRPC's number, 0 for success
- * @param message what the server said, empty on success
+ * @param code the gRPC status code, 0 for success
+ * @param message the server's error message, empty on success
  */
 public record GrpcStatus(int code, String message) {
     /** Success. */
@@ -14,12 +14,12 @@ public record GrpcStatus(int code, String message) {
     private static final int UNIMPLEMENTED = 12;
     private static final int UNAVAILABLE = 14;
 
-    /** The connection is gone, or the server does not take the call. */
+    /** Returns the status for a lost connection or a call that the server did not accept. */
     static GrpcStatus unavailable(String message) {
         return new GrpcStatus(UNAVAILABLE, message);
     }
 
-    /** The server ended the call in a way that gRPC does not provide for. */
+    /** Returns the status for a call that the server ended in violation of the gRPC protocol. */
     static GrpcStatus unknown(String message) {
         return new GrpcStatus(UNKNOWN, message);
     }
@@ -29,7 +29,7 @@ public record GrpcStatus(int code, String message) {
         return code == 0;
     }
 
-    /** Whether the server does not know the method, and never will. */
+    /** Returns true if the server does not implement the method. */
     public boolean isUnimplemented() {
         return code == UNIMPLEMENTED;
     }

@@ -1,6 +1,6 @@
 package dev.quoin.benchmarks.http2;
 
-/** What can be told of an HPACK block (RFC 7541) without decoding it. */
+/** Inspects HPACK blocks (RFC 7541) without decoding them. */
 final class HeaderBlocks {
     private static final int INDEXED_FIELD = 0x80;
     private static final int MULTI_BYTE_INDEX = 0xFF;
@@ -8,8 +8,7 @@ final class HeaderBlocks {
     private HeaderBlocks() {}
 
     /**
-     * Whether every byte is a reference to a table entry: such a block changes no table, so what follows may repeat it
-     * as it is.
+     * Returns true if every byte references a table entry. Such a block does not change the table, so it can be reused.
      */
     static boolean isReferencesOnly(byte[] block) {
         for (byte b : block) {

@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** A call beside the load, on a connection of its own. */
+/** A single call on its own connection, separate from the load. */
 public final class OneCall extends GrpcCall {
     private final CompletableFuture<GrpcStatus> done = new CompletableFuture<>();
 
@@ -20,7 +20,7 @@ public final class OneCall extends GrpcCall {
         ask(method, frame);
     }
 
-    /** Makes the call; completes with how it ended, or exceptionally when there is no connection. */
+    /** Makes the call. The future completes with its status, or exceptionally if connecting fails. */
     public static CompletableFuture<GrpcStatus> make(
             GrpcConnector connector, InetSocketAddress address, EtcdMethods method, MessageLite request) {
         return connector.connect(address).thenCompose(connection -> {

@@ -21,7 +21,7 @@ final class RequestHeaders {
     private final String authority;
     private final String token;
 
-    /** @param token of the user, empty for nobody */
+    /** Creates an encoder that sends the given authentication token, or none if it is empty. */
     RequestHeaders(String authority, String token) {
         this.token = token;
         this.authority = authority;
@@ -34,7 +34,7 @@ final class RequestHeaders {
 
     private byte[] encode(EtcdMethods method) throws Http2Exception {
         ByteBuf out = Unpooled.buffer();
-        // Request headers do not depend on the stream; the encoder wants its id for messages only.
+        // Request headers do not depend on the stream. The encoder uses the stream ID only in error messages.
         encoder.encodeHeaders(1, headers(method), out);
         byte[] block = ByteBufUtil.getBytes(out);
         if (HeaderBlocks.isReferencesOnly(block)) {
@@ -57,7 +57,7 @@ final class RequestHeaders {
         return token.isEmpty() ? headers : headers.add("token", token);
     }
 
-    /** The server wants another size of table. */
+    /** Applies the header table size that the server requested. */
     void tableSize(long bytes) throws Http2Exception {
         encoder.configuration().maxHeaderTableSize(bytes);
         blocks.clear();

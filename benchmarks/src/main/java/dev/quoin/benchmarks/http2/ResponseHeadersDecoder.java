@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Netty's HPACK decoder with a memory: nearly every answer repeats one of two blocks that only refer to table entries.
- * What such a block means stays true until a block comes that may change the table.
+ * Adds a cache to Netty's HPACK decoder. Nearly every response repeats one of two blocks that only reference table
+ * entries. A cached result stays valid until a block arrives that may change the table.
  */
 final class ResponseHeadersDecoder implements Http2HeadersDecoder {
     private static final int MAX_KNOWN = 4;

@@ -4,7 +4,7 @@ import io.netty.handler.codec.http2.Http2Settings;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** What the server lets one connection send, and the calls that wait for it to let more through. */
+/** Outbound flow control for one connection, including the calls that are waiting for a window update. */
 final class SendFlow {
     private static final int DEFAULT_WINDOW = 65_535;
     private static final int DEFAULT_FRAME = 16_384;
@@ -23,7 +23,7 @@ final class SendFlow {
         return openStreams < maxStreams;
     }
 
-    /** Answers by how much the windows of open streams change. */
+    /** Applies the server's settings and returns the change in the window size of open streams. */
     int apply(Http2Settings settings) {
         Integer frame = settings.maxFrameSize();
         Long streams = settings.maxConcurrentStreams();
@@ -39,7 +39,7 @@ final class SendFlow {
         connectionWindow += bytes;
     }
 
-    /** Sends a call's data, as much as may go now; the rest waits. */
+    /** Sends as much of a call's data as the windows allow, and queues the rest. */
     void send(GrpcCall call, FrameOutput out) {
         if (!pump(call, out)) {
             unfinished.add(call);

@@ -1,7 +1,7 @@
 /**
- * A gRPC client that costs as little CPU as it can, because it runs beside the server it measures: Netty's HTTP/2 frame
- * reader and HPACK coder, with a stream table and flow control of its own. To the server it looks like any other gRPC
- * client.
+ * A gRPC client with minimal CPU cost, because it shares the machine with the server it measures. It combines Netty's
+ * HTTP/2 frame reader and HPACK codec with its own stream table and flow control. To the server it looks like any other
+ * gRPC client.
  */
 @NullMarked
 package dev.quoin.benchmarks.http2;

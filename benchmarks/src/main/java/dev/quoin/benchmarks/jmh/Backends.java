@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The storage backends on the class path. JMH forks with a class path, where module descriptors are only files; but
- * what they provide can be read from them.
+ * Finds the storage backends on the class path. JMH forks without a module path, so this class reads the service
+ * providers from the module descriptors itself.
  */
 public final class Backends {
     private Backends() {}
 
-    /** The backend of a name. */
+    /** Returns the backend with the given name. */
     public static StorageBackendProvider named(String name) {
         List<StorageBackendProvider> all = all();
         return all.stream()

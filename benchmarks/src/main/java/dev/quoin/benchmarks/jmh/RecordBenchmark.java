@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A stored record: the core's own code for it beside protobuf's, and an answer put together from stored bytes. */
+/** Compares the core's record codec with protobuf's, and measures building a response from stored bytes. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -42,10 +42,10 @@ public class RecordBenchmark {
     private ByteBuffer heap = ByteBuffer.allocate(0);
     private ByteBuffer direct = ByteBuffer.allocateDirect(0);
 
-    /** For JMH. */
+    /** Called by JMH. */
     public RecordBenchmark() {}
 
-    /** Makes a record. */
+    /** Creates the sample record. */
     @Setup
     public void prepare() {
         new SplittableRandom(1).nextBytes(value);
@@ -60,7 +60,7 @@ public class RecordBenchmark {
         return KvRecord.encode(key, CREATED, MODIFIED, VERSION, value, 0, value.length, 0);
     }
 
-    /** Protobuf's, from bytes to bytes. */
+    /** Encodes with protobuf, from byte arrays to a byte array. */
     @Benchmark
     public byte[] encodeProtobuf() {
         return KeyValue.newBuilder()
@@ -79,7 +79,7 @@ public class RecordBenchmark {
         return record.read(heap).modRevision();
     }
 
-    /** The core's reader, on memory outside the heap, as native engines hand it out. */
+    /** Reads with the core's reader from off-heap memory, as native engines return it. */
     @Benchmark
     public long readOwnDirect() {
         return record.read(direct).modRevision();
@@ -91,7 +91,7 @@ public class RecordBenchmark {
         return KeyValue.parseFrom(stored).getModRevision();
     }
 
-    /** One more key into an answer: no decoding, only a tag and a length before the stored bytes. */
+    /** Appends one key to a response: a tag, a length and the stored bytes, without decoding. */
     @Benchmark
     public int appendToAnswer() {
         answer.clear();

@@ -35,7 +35,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A storage backend behind its contract: put, get and list, each counted by the key. */
+/** Measures put, get and list through the storage backend API. Results are per key. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -60,7 +60,7 @@ public class StoreBenchmark {
     private @Nullable StorageBackend opened;
     private Path folder = Path.of("");
 
-    /** For JMH. */
+    /** Called by JMH. */
     public StoreBenchmark() {}
 
     /** Fills a store. */
@@ -77,7 +77,7 @@ public class StoreBenchmark {
         store().sync();
     }
 
-    /** Deletes it. */
+    /** Closes and deletes the store. */
     @TearDown(Level.Trial)
     public void close() throws IOException {
         store().close();
@@ -97,14 +97,14 @@ public class StoreBenchmark {
         }
     }
 
-    /** Puts over existing keys, 64 with a commit. */
+    /** Overwrites existing keys, 64 per commit. */
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public void put() {
         put(random.nextInt(KEYS), 1_009);
     }
 
-    /** A view and one get in it, as a short read does. */
+    /** Opens a view and gets one key, as a short read does. */
     @Benchmark
     public int get() {
         try (ReadView view = store().openView()) {
@@ -113,7 +113,7 @@ public class StoreBenchmark {
         }
     }
 
-    /** 10,000 keys through a cursor, reading a byte of each key and value. */
+    /** Scans 10,000 keys with a cursor, reading one byte of each key and value. */
     @Benchmark
     @OperationsPerInvocation(LIST)
     public long list() {

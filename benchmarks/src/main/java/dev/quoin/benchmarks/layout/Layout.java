@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A way to keep versions. Keys here have one length and no zero bytes, so no escaping is needed; a version is its
- * revision (8 bytes), the number of the version (8) and the value.
+ * A table layout for key versions. Benchmark keys have a fixed length and no zero bytes, so they need no escaping. A
+ * record holds the revision (8 bytes), the version number (8 bytes) and the value.
  */
 interface Layout {
     /** All tables that any layout uses. */
@@ -20,16 +20,16 @@ interface Layout {
 
     void put(WriteTxn txn, byte[] key, long revision, byte[] value);
 
-    /** Reads the first keys in order as of a revision; the bytes read. */
+    /** Reads the first {@code keys} keys as of a revision and returns the number of bytes read. */
     long list(ReadView view, int keys, long revision);
 
     /**
-     * Removes what was superseded up to a revision, of the rows of the log from one revision on; the revision to go on
-     * with.
+     * Removes versions superseded up to revision {@code upTo}, processing at most {@code rows} log rows starting at
+     * revision {@code from}. Returns the revision at which to resume.
      */
     long compact(WriteTxn txn, long from, long upTo, int rows);
 
-    /** The latest version apart from the others: one lookup finds it, and a list at the head is one scan. */
+    /** Stores each key's latest version in a separate table, so a get is one lookup and a current list is one scan. */
     final class HeadAndHistory implements Layout {
         private static final Table HEAD = TABLES.get(0);
         private static final Table HISTORY = TABLES.get(1);
@@ -76,8 +76,7 @@ interface Layout {
     }
 
     /**
-     * All versions in one table, the newest first: less is written, and a list at the head steps over what is
-     * superseded.
+     * Stores all versions in one table, newest first. It writes less, but a current list must skip superseded versions.
      */
     final class OneTable implements Layout {
         private static final Table VERSIONS = TABLES.get(0);

@@ -18,8 +18,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Measures both layouts on a backend, in turn, twice: {@code benchmarks/layout BACKEND KEYS UPDATES}. Prints a line a
- * phase with the time and the process's CPU for each operation, and the bytes on disk.
+ * Measures both layouts on a backend, twice each: {@code benchmarks/layout BACKEND KEYS UPDATES}. Prints the wall time
+ * and CPU time per operation for each phase, and the size on disk.
  */
 public final class LayoutComparison {
     private static final int BATCH = 100;
@@ -46,7 +46,7 @@ public final class LayoutComparison {
         this.out = out;
     }
 
-    /** Runs. */
+    /** Runs the comparison. */
     public static void main(String[] arguments) throws IOException {
         String backend = arguments[0];
         int keys = Integer.parseInt(arguments[1]);

@@ -51,7 +51,7 @@ final class Rows {
         return ByteBuffer.allocate(Long.BYTES).putLong(previous).array();
     }
 
-    /** Each row of the log names the version that it superseded: that goes, with its own row. */
+    /** Walks the log. Each row names the version that it superseded; deletes that version and its log row. */
     static long walk(WriteTxn txn, long from, long upTo, int rows, Table versions) {
         long next = from;
         try (Cursor log = txn.cursor(Layout.LOG, logKey(from, EMPTY), logKey(upTo + 1, EMPTY))) {

@@ -1,6 +1,6 @@
 /**
- * Two ways to lay versions out in tables, side by side on a backend: the one that docs/internals/formats.md describes, and one
- * table for all versions.
+ * Compares two table layouts for key versions: the one in docs/internals/formats.md, and a single table for all
+ * versions.
  */
 @NullMarked
 package dev.quoin.benchmarks.layout;

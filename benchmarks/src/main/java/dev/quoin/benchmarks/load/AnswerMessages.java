@@ -4,15 +4,15 @@ import dev.quoin.benchmarks.http2.GrpcCall;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
-/** Finds the messages in a streamed answer, however frames cut it. */
+/** Reassembles the messages of a streamed response, regardless of frame boundaries. */
 final class AnswerMessages {
     private static final int LENGTH_AT = 1;
 
     private final Reader reader;
-    /** The beginning of a message whose rest is still to come. */
+    /** The first part of an incomplete message. */
     private final ByteBuf begun = Unpooled.buffer();
 
-    /** Takes a message: the bytes from the reader index on, up to an index. What it leaves unread is skipped. */
+    /** Consumes one message, which spans the reader index to {@code end}. Unread bytes are skipped. */
     @FunctionalInterface
     interface Reader {
         void read(ByteBuf in, int end);

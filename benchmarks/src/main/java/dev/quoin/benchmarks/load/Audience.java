@@ -3,12 +3,15 @@ package dev.quoin.benchmarks.load;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.EventExecutor;
 
-/** Learns of the events that watches bring. */
+/** Receives watch events. */
 @FunctionalInterface
 interface Audience {
-    /** Listens to nothing. */
+    /** Ignores all events. */
     Audience NONE = (loop, in, valueAt) -> {};
 
-    /** A value was put; it begins at an index. Runs on the event loop that is named, also on several at once. */
+    /**
+     * Called for a put whose value starts at {@code valueAt}. Runs on {@code loop}; several loops may call
+     * concurrently.
+     */
     void told(EventExecutor loop, ByteBuf in, int valueAt);
 }

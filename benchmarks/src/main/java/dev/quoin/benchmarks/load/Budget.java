@@ -3,7 +3,7 @@ package dev.quoin.benchmarks.load;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** When a phase ends: after some time or some requests, whichever comes first. Shared by all clients. */
+/** Limits a phase by time and by request count, whichever is reached first. Shared by all clients. */
 final class Budget {
     private static final long SECOND = 1_000_000_000;
 
@@ -18,21 +18,22 @@ final class Budget {
         this(time, requests, 0);
     }
 
-    /** @param rate requests in a second; 0 for no limit */
+    /** Creates a budget with a limit of {@code rate} requests per second, or no rate limit if it is 0. */
     Budget(Duration time, long requests, long rate) {
         this.requests = requests;
         this.rate = rate;
         endNanos = beginNanos + time.toNanos();
     }
 
-    /** How long a request has to wait for its turn, in nanoseconds; 0 when that has come. */
+    /** Returns the nanoseconds until a request is due, or 0 if it is due already. */
     long early(long number, long now) {
         return Math.max(0, due(number, now) - now);
     }
 
     /**
-     * The moment that a request's latency counts from. With a rate this is its turn, however long the client was busy
-     * with the request before: else a server that stands still would spoil one request of each client only.
+     * Returns the time from which a request's latency is measured. With a rate limit, this is its scheduled time, even
+     * if the client was still busy. That avoids coordinated omission: otherwise a server stall would affect only one
+     * request per client.
      */
     long due(long number, long now) {
         return rate == 0 ? now : beginNanos + number * SECOND / rate;
@@ -43,7 +44,7 @@ final class Budget {
         over = true;
     }
 
-    /** The number of the next request, from 0; -1 when there is none. */
+    /** Returns the next request number, starting at 0, or -1 if the budget is exhausted. */
     long take(long now) {
         if (over || now - endNanos >= 0) {
             return -1;

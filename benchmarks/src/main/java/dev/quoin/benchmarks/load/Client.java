@@ -2,15 +2,15 @@ package dev.quoin.benchmarks.load;
 
 import dev.quoin.benchmarks.http2.GrpcConnection;
 
-/** One that asks, waits for the answer, and asks again. Lives on its connection's event loop. */
+/** A client with one request in flight at a time. Confined to its connection's event loop. */
 interface Client {
-    /** Asks for the next thing, or tells the phase that it has ended. */
+    /** Sends the next request, or notifies the phase that this client has finished. */
     void next(long now);
 
     /** Makes the clients of a phase. */
     @FunctionalInterface
     interface Maker {
-        /** @param number of the client in its phase, from 0 */
+        /** Creates a client. {@code number} is its index in the phase, starting at 0. */
         Client make(GrpcConnection connection, Phase phase, Tally tally, int number, long seed);
     }
 }

@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * The writers of a phase whose requests are events: hands each event to the one who put the value, and measures from
- * the put to the event.
+ * Creates the writers of a watch workload, routes each event to the writer that caused it, and measures the latency
+ * from put to event.
  */
 final class FanOut implements Client.Maker, Audience {
     private final AtomicReferenceArray<WatchedWriter> writers;
     private final Map<EventExecutor, Tally> tallies;
     private final int listeners;
 
-    /** @param listeners how many watches see each put */
+    /** Creates a fan-out in which {@code listeners} watches receive each put. */
     FanOut(int writers, int listeners, Map<EventExecutor, Tally> tallies) {
         this.writers = new AtomicReferenceArray<>(writers);
         this.listeners = listeners;

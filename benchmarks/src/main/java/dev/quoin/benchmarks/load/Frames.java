@@ -5,11 +5,11 @@ import dev.quoin.benchmarks.http2.GrpcCall;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Messages as gRPC sends them. */
+/** Encodes messages in gRPC's wire format. */
 final class Frames {
     private Frames() {}
 
-    /** Messages one behind the other, each with its prefix. */
+    /** Concatenates the messages, each with its gRPC prefix. */
     static byte[] of(List<? extends MessageLite> messages) {
         int size = 0;
         for (MessageLite message : messages) {

@@ -2,12 +2,12 @@ package dev.quoin.benchmarks.load;
 
 import java.util.SplittableRandom;
 
-/** Which key a request is about. */
+/** Chooses the key of each request. */
 interface KeyOrder {
     /** The first of the keys that a request touches. */
     long next(long requestNumber, long span, SplittableRandom random);
 
-    /** Any key, each as likely as the next. */
+    /** Returns an order that chooses keys uniformly at random. */
     static KeyOrder random(long keys) {
         return (number, span, random) -> random.nextLong(keys - span + 1);
     }

@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The keys of a run: {@code /bench/} and nine digits, so that their order is that of their numbers. */
+/** The benchmark's keys: {@code /bench/} followed by 9 digits, so that they sort numerically. */
 public final class KeySpace {
     /** The length of every key. */
     public static final int KEY_BYTES = 16;
 
-    /** Numbers from here on never name a key of a run; templates use them as marks. */
+    /** The first number that is reserved for placeholders in request templates. */
     static final int MARK = 900_000_000;
 
     static final byte[] PREFIX = "/bench/".getBytes(StandardCharsets.US_ASCII);
@@ -18,7 +18,7 @@ public final class KeySpace {
 
     private KeySpace() {}
 
-    /** Writes the digits of a key; its prefix stands there already. */
+    /** Writes the digits of a key whose prefix is already in place. */
     static void writeNumber(byte[] target, int keyAt, long number) {
         long rest = number;
         for (int i = keyAt + KEY_BYTES - 1; i >= keyAt + PREFIX.length; i--) {
@@ -27,7 +27,7 @@ public final class KeySpace {
         }
     }
 
-    /** The key of a number. */
+    /** Returns the key with the given number. */
     public static byte[] key(long number) {
         byte[] key = new byte[KEY_BYTES];
         System.arraycopy(PREFIX, 0, key, 0, PREFIX.length);
@@ -35,12 +35,12 @@ public final class KeySpace {
         return key;
     }
 
-    /** The key of a number, for a message. */
+    /** Returns the key with the given number as a {@code ByteString}. */
     static ByteString keyString(long number) {
         return ByteString.copyFrom(key(number));
     }
 
-    /** The number of the key that stands at a position, or -1 when none does. */
+    /** Returns the number of the key at the given offset, or -1 if there is no key there. */
     static long numberAt(byte[] source, int at) {
         if (at + KEY_BYTES > source.length
                 || !Arrays.equals(source, at, at + PREFIX.length, PREFIX, 0, PREFIX.length)) {

@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * The load of a kube-apiserver that answers its own clients' reads from memory: guarded updates above all, gets of one
- * object before an update that met another, now and then a page or a whole list, a lease for events, and a watch for
- * every kind of object. It has sizes of its own.
+ * Models a kube-apiserver that serves reads from its watch cache. The load consists mostly of guarded updates, plus
+ * gets after update conflicts, occasional paged or full lists, leases for events, and one watch per resource kind. It
+ * has its own size settings.
  */
 final class Kubernetes {
     private static final int CONNECTIONS = 4;
-    /** With these weights about eight of them write at any time. */
+    /** With the weights below, about 8 clients are writing at any time. */
     private static final int CLIENTS = 12;
 
     private static final int OBJECT_BYTES = 10 << 10;
     private static final long OBJECTS = 5_000;
-    /** Keys of one kind follow each other. */
+    /** The number of consecutive keys per resource kind. */
     private static final int KIND = 1_000;
-    /** client-go's page. */
+    /** The default page size of client-go. */
     private static final int PAGE = 500;
 
-    /** How often streams are asked for progress while readers wait for a revision. */
+    /** The interval between progress requests while readers wait for a revision. */
     static final long PROGRESS_MILLIS = 100;
 
     private Kubernetes() {}
@@ -41,7 +41,7 @@ final class Kubernetes {
                 wanted.rate());
     }
 
-    /** Weights are of a thousand requests. */
+    /** Returns the operations, with weights per 1,000 requests. */
     static List<Operation> operations(Requests requests) {
         Operation page = requests.page(KIND, PAGE, 2);
         return List.of(
@@ -52,7 +52,7 @@ final class Kubernetes {
                 requests.grant(6));
     }
 
-    /** A watch for each kind, whose events tell also what was replaced. */
+    /** Returns one watch per resource kind, with previous values enabled. */
     static List<WatchRequest> watches() {
         return LongStream.range(0, OBJECTS / KIND)
                 .mapToObj(kind -> WatchRequest.newBuilder()

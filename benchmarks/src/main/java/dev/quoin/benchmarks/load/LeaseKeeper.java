@@ -12,7 +12,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Makes a lease, and keeps it alive again and again, on one stream as client libraries do. */
+/** Grants a lease and renews it repeatedly on one stream, as client libraries do. */
 final class LeaseKeeper extends GrpcCall implements Client {
     private static final int TTL_SECONDS = 600;
     private static final int NOT_FOUND = 5;
@@ -26,7 +26,7 @@ final class LeaseKeeper extends GrpcCall implements Client {
     private boolean streaming;
     private long startedNanos;
 
-    /** The lease's id is chosen here, so that keeping alive is one encoded request. */
+    /** Chooses the lease ID on the client, so that the keep-alive request is encoded only once. */
     private LeaseKeeper(GrpcConnection connection, Phase phase, Tally tally, long seed) {
         this.connection = connection;
         this.phase = phase;

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
-/** Makes its phase's requests, one after the other: all kinds by their weight, or always the same kind. */
+/** Sends a phase's requests sequentially, either as a weighted mix or as one fixed operation. */
 final class LoadClient extends GrpcCall implements Client {
     private final GrpcConnection connection;
     private final Phase phase;
@@ -47,14 +47,15 @@ final class LoadClient extends GrpcCall implements Client {
     }
 
     /**
-     * Makes one kind of request only, by its place in the phase; without being measured, its answers are only counted.
+     * Creates a client that sends only the operation at the given index. If {@code measured} is false, its responses
+     * are counted but not timed.
      */
     static Client only(
             int operation, boolean measured, GrpcConnection connection, Phase phase, Tally tally, long seed) {
         return new LoadClient(connection, phase, tally, new SplittableRandom(seed), () -> operation, measured);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // what it runs does not throw
+    @SuppressWarnings("FutureReturnValueIgnored") // the task does not throw
     @Override
     public void next(long now) {
         long number = connection.isOpen() ? phase.budget().take(now) : -1;

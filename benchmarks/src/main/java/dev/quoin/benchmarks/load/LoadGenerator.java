@@ -18,9 +18,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Connections to one server, and the phases of load that are run over them one after the other. Used by one thread. */
+/** Holds the connections to one server and runs load phases over them sequentially. Not thread-safe. */
 public final class LoadGenerator implements AutoCloseable {
-    /** How long the last answers of a phase may take. */
+    /** How long to wait for the last responses of a phase. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final int FILL_TXN_OPS = 64;
@@ -33,7 +33,7 @@ public final class LoadGenerator implements AutoCloseable {
     private @Nullable Watching watching;
     private @Nullable Workload watched;
 
-    /** Opens the connections, in turn to each of the addresses. */
+    /** Opens the connections, distributing them round-robin over the addresses. */
     public LoadGenerator(GrpcConnector connector, List<InetSocketAddress> addresses, LoadShape shape)
             throws IOException {
         this.shape = shape;
@@ -60,7 +60,7 @@ public final class LoadGenerator implements AutoCloseable {
         }
     }
 
-    /** Puts every key once, several with each transaction, with all clients at once. */
+    /** Writes every key once, in batched transactions from all clients concurrently. */
     public PhaseResult fill(Duration atMost) throws IOException {
         int fitting = FILL_TXN_BYTES / (shape.valueBytes() + KeySpace.KEY_BYTES);
         int batch = (int) Math.min(shape.keys(), Math.clamp(fitting, 1, FILL_TXN_OPS));
@@ -72,12 +72,12 @@ public final class LoadGenerator implements AutoCloseable {
         return run(phase, shape.clients(), LoadClient::of, tallies(), atMost);
     }
 
-    /** Runs a workload until the time is over or the requests are made. */
+    /** Runs a workload until the time limit or the request limit is reached. */
     public PhaseResult run(Workload workload, Duration time, long requests) throws IOException {
         return run(workload, time, new Budget(time, requests, shape.rate()));
     }
 
-    /** Runs a workload until something else has ended, or the time is over. */
+    /** Runs a workload until {@code end} completes or the time limit is reached. */
     public PhaseResult runUntil(CompletionStage<?> end, Workload workload, Duration atMost) throws IOException {
         Budget budget = new Budget(atMost, Long.MAX_VALUE);
         end.whenComplete((result, error) -> budget.end());
@@ -85,8 +85,7 @@ public final class LoadGenerator implements AutoCloseable {
     }
 
     /**
-     * Begins what is watched during a workload, unless it is watched already; the phases that follow then measure no
-     * beginning of watches.
+     * Opens the workload's watches unless they are already open, so that later phases do not measure watch creation.
      */
     public void prepare(Workload workload) throws IOException {
         if (workload == watched) {

@@ -3,15 +3,15 @@ package dev.quoin.benchmarks.load;
 /**
  * The size of a load.
  *
- * @param connections over which the clients are spread evenly
- * @param clients each with one call under way at any time
- * @param watchers of the workloads that measure events
+ * @param connections the number of connections; clients are spread evenly over them
+ * @param clients the number of clients, each with one call in flight
+ * @param watchers the number of watchers in watch workloads
  * @param valueBytes the size of every value
- * @param keys how many different keys there are
- * @param listKeys how many keys a list asks for
- * @param writePercent the share of writes in the mixed workload
- * @param seed of keys and values
- * @param rate the most requests that all clients together make in a second; 0 for as many as they can
+ * @param keys the number of distinct keys
+ * @param listKeys the number of keys per list request
+ * @param writePercent the percentage of writes in the mixed workload
+ * @param seed the random seed for keys and values
+ * @param rate the maximum total requests per second; 0 for no limit
  */
 public record LoadShape(
         int connections,
@@ -23,7 +23,7 @@ public record LoadShape(
         int writePercent,
         long seed,
         long rate) {
-    /** Refuses what cannot be run, naming the option. */
+    /** Validates the sizes. Error messages name the offending option. */
     public LoadShape {
         require(connections, 1, 65_000, "--connections");
         require(clients, 1, 1_000_000, "--clients");
@@ -35,7 +35,7 @@ public record LoadShape(
         require(rate, 0, 10_000_000, "--rate");
     }
 
-    /** Clients that ask as fast as they are answered. */
+    /** Creates a shape without a rate limit. */
     public LoadShape(
             int connections,
             int clients,
@@ -48,17 +48,17 @@ public record LoadShape(
         this(connections, clients, watchers, valueBytes, keys, listKeys, writePercent, seed, 0);
     }
 
-    /** The same with another number of keys. */
+    /** Returns a copy with a different number of keys. */
     public LoadShape withKeys(long number) {
         return new LoadShape(connections, clients, watchers, valueBytes, number, listKeys, writePercent, seed, rate);
     }
 
-    /** The same keys and values for many clients that ask as fast as they are answered. */
+    /** Returns a copy with 300 clients on 30 connections and no rate limit. */
     public LoadShape busy() {
         return new LoadShape(30, 300, watchers, valueBytes, keys, listKeys, writePercent, seed);
     }
 
-    /** Whether what was put for one serves the other. */
+    /** Returns true if both shapes can use the same prefilled data. */
     public boolean hasSameData(LoadShape other) {
         return keys == other.keys && valueBytes == other.valueBytes;
     }

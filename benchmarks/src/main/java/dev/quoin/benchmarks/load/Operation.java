@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One kind of request.
  *
- * @param weight its share, in relation to the other operations of a load
- * @param span how many keys it touches, counted from the one that is drawn
- * @param leastAnswer the bytes below which an answer cannot be right; a get that found nothing is cheap, and must not
+ * @param weight its frequency relative to the workload's other operations
+ * @param span the number of consecutive keys it touches, starting at the chosen key
+ * @param leastAnswer the minimum size of a correct response in bytes; a get that finds nothing is cheap and must not
  *     count
- * @param otherwise what to ask instead of a server that does not have the method, or null
+ * @param otherwise the fallback operation if the server does not implement the method, or null
  */
 record Operation(
         EtcdMethods method,
@@ -19,7 +19,7 @@ record Operation(
         long span,
         long leastAnswer,
         @Nullable Operation otherwise) {
-    /** The same, with what to ask of a server that lacks the method. */
+    /** Returns a copy with a fallback for servers that do not implement the method. */
     Operation otherwise(Operation instead) {
         return new Operation(method, template, weight, span, leastAnswer, instead);
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 
-/** A stretch of load: what its clients have in common. */
+/** The state that all clients share during one period of load. */
 final class Phase {
     private final List<Operation> operations;
     private final KeyOrder order;
@@ -38,7 +38,7 @@ final class Phase {
         return budget;
     }
 
-    /** Draws an operation. */
+    /** Returns the index of a random operation, chosen by weight. */
     int choose(SplittableRandom random) {
         if (operations.size() == 1) {
             return 0;
@@ -52,7 +52,7 @@ final class Phase {
         return choice;
     }
 
-    /** Nobody needs to wait for the clients any more. */
+    /** Ends the phase without waiting for the clients. */
     void abandon() {
         budget.end();
         while (running.getCount() > 0) {
@@ -64,7 +64,7 @@ final class Phase {
         running.countDown();
     }
 
-    /** Opens when all clients have ended. */
+    /** Returns a latch that opens when all clients have finished. */
     CountDownLatch running() {
         return running;
     }

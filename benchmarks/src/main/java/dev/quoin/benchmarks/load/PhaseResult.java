@@ -8,14 +8,14 @@ import java.util.TreeSet;
 import org.HdrHistogram.Histogram;
 
 /**
- * What came of a phase.
+ * The result of a phase.
  *
- * @param latencies of the requests that succeeded, in nanoseconds, from handing a request to the connection, or from
- *     its turn if there is a rate, to the end of its answer
- * @param beside requests that succeeded and are not measured
- * @param errors how many requests failed, by reason
- * @param unsupported the methods that the server does not have
- * @param nanos from the first request to the last answer
+ * @param latencies the latencies of successful requests in nanoseconds, from submission (or from the scheduled time,
+ *     with a rate limit) to the end of the response
+ * @param beside the number of successful background requests, whose latency is not measured
+ * @param errors the number of failed requests, by reason
+ * @param unsupported the methods that the server does not implement
+ * @param nanos the time from the first request to the last response
  */
 public record PhaseResult(
         Histogram latencies, long beside, Map<String, Long> errors, Set<String> unsupported, long nanos) {
@@ -46,12 +46,12 @@ public record PhaseResult(
         return errors.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** How many succeeded in a second. */
+    /** Returns the throughput of successful measured requests. */
     public double requestsPerSecond() {
         return perSecond(requests());
     }
 
-    /** How many succeeded in a second without being measured. */
+    /** Returns the throughput of successful background requests. */
     public double besidePerSecond() {
         return perSecond(beside);
     }
@@ -60,7 +60,7 @@ public record PhaseResult(
         return nanos == 0 ? 0 : count * 1e9 / nanos;
     }
 
-    /** The latency that a share of the requests did not exceed, in microseconds. */
+    /** Returns the latency at a percentile, in microseconds. */
     public double micros(double percentile) {
         return latencies.getValueAtPercentile(percentile) / 1e3;
     }

@@ -4,8 +4,8 @@ import dev.quoin.benchmarks.http2.GrpcConnection;
 import java.util.List;
 
 /**
- * Linearizable gets of one key beside clients that put large values as fast as they are answered. It has sizes of its
- * own. One client of nine reads, each on a connection of its own if there are enough.
+ * Measures linearizable gets of one key while other clients put large values at full speed. One client in 9 is a
+ * reader, and each client has its own connection if there are enough. The workload has its own size settings.
  */
 final class ReadsUnderWrites {
     private static final int WRITERS = 64;

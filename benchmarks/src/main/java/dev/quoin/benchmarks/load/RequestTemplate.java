@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * An encoded request in which only keys and values change. It is encoded once, with marks in their places; a request is
- * then made by overwriting those places.
+ * An encoded request in which only keys and values change. It is encoded once with placeholders, which each request
+ * then overwrites.
  */
 public final class RequestTemplate {
-    /** Stands for a value: bytes that neither a key nor a protobuf tag contains. */
+    /** The placeholder byte for values. It occurs in neither keys nor protobuf tags. */
     private static final byte VALUE_MARK = (byte) 0xFF;
 
     private record KeySlot(int at, long offset) {}
@@ -23,7 +23,7 @@ public final class RequestTemplate {
     private final List<KeySlot> keys = new ArrayList<>();
     private final List<Integer> values = new ArrayList<>();
 
-    /** Of a message that holds {@link #keyMark key} and {@link #valueMark value} marks. */
+    /** Encodes a message that contains {@link #keyMark key} and {@link #valueMark value} placeholders. */
     RequestTemplate(MessageLite message, int valueBytes) {
         frame = Frames.of(List.of(message));
         int at = GrpcCall.PREFIX_BYTES;
@@ -57,19 +57,19 @@ public final class RequestTemplate {
         return true;
     }
 
-    /** Stands for the key that is so many after the one that a request is about. */
+    /** Returns a placeholder for the key at {@code offset} from the request's first key. */
     static ByteString keyMark(long offset) {
         return KeySpace.keyString(KeySpace.MARK + offset);
     }
 
-    /** Stands for a value. */
+    /** Returns a placeholder for a value. */
     static ByteString valueMark(int valueBytes) {
         byte[] mark = new byte[valueBytes];
         Arrays.fill(mark, VALUE_MARK);
         return ByteString.copyFrom(mark);
     }
 
-    /** A frame of its own for a client to fill again and again. */
+    /** Returns a copy of the frame for one client to reuse. */
     byte[] newFrame() {
         return frame.clone();
     }

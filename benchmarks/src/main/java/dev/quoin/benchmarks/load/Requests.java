@@ -12,7 +12,7 @@ import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 
-/** Makes the operations that workloads are put together from. */
+/** Creates the operations that make up the workloads. */
 final class Requests {
     private static final int LEASE_SECONDS = 3600;
 
@@ -34,7 +34,7 @@ final class Requests {
         return operation(EtcdMethods.KV_RANGE, request, weight, 1, answerOf(1));
     }
 
-    /** A get of the first key, whatever key the phase draws. */
+    /** Returns a get of the first key, regardless of the key that the phase chooses. */
     Operation getFirst(int weight) {
         RangeRequest request =
                 RangeRequest.newBuilder().setKey(KeySpace.keyString(0)).build();
@@ -54,7 +54,7 @@ final class Requests {
         return operation(method, request, weight, shape.listKeys(), answerOf(shape.listKeys()));
     }
 
-    /** The first keys of a longer list. */
+    /** Returns a request for the first page of a list. */
     Operation page(int of, int limit, int weight) {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(RequestTemplate.keyMark(0))
@@ -71,7 +71,7 @@ final class Requests {
         return operation(EtcdMethods.LEASE_GRANT, request, weight, 1, 0);
     }
 
-    /** As a kube-apiserver updates: if the key is as expected then put, else get. */
+    /** Returns a guarded update like kube-apiserver's: put if the comparison succeeds, otherwise get. */
     Operation update(int weight) {
         ByteString key = RequestTemplate.keyMark(0);
         Compare exists = Compare.newBuilder()
@@ -89,7 +89,7 @@ final class Requests {
         return operation(EtcdMethods.KV_TXN, request, weight, 1, 0);
     }
 
-    /** Puts several keys in a row with one transaction. */
+    /** Returns a transaction that puts consecutive keys. */
     Operation fill(int batch) {
         TxnRequest.Builder request = TxnRequest.newBuilder();
         for (int i = 0; i < batch; i++) {

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.HdrHistogram.Histogram;
 
-/** What one event loop counts during a phase. */
+/** The counters of one event loop during a phase. */
 final class Tally {
     private static final long LONGEST_NANOS = 600_000_000_000L;
     private static final int DIGITS = 3;
@@ -17,7 +17,7 @@ final class Tally {
     final Histogram latencies = new Histogram(LONGEST_NANOS, DIGITS);
     final Map<String, Long> errors = new TreeMap<>();
     final Set<String> unsupported = new TreeSet<>();
-    /** Requests that succeeded and are not measured. */
+    /** The number of successful background requests, whose latency is not measured. */
     long beside;
 
     long lastAnswerNanos = System.nanoTime();

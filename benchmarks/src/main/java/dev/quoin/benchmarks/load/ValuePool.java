@@ -2,14 +2,14 @@ package dev.quoin.benchmarks.load;
 
 import java.util.SplittableRandom;
 
-/** Values that do not compress: slices of one block of random bytes, at changing places. */
+/** Provides incompressible values: slices of one block of random bytes, at random offsets. */
 public final class ValuePool {
     private static final int SPREAD = 1 << 20;
 
     private final byte[] block;
     private final int valueBytes;
 
-    /** For values of one size. */
+    /** Creates a pool for values of the given size. */
     public ValuePool(int valueBytes, long seed) {
         this.valueBytes = valueBytes;
         block = new byte[SPREAD + valueBytes];

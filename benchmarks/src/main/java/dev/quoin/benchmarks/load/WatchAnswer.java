@@ -3,8 +3,8 @@ package dev.quoin.benchmarks.load;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Reads of a watch's answer what a load wants to know, and skips the rest: a generated message would cost the load
- * generator more than an event costs the server.
+ * Parses only the needed fields of a watch response. With generated protobuf classes, an event would cost the load
+ * generator more than it costs the server.
  */
 final class WatchAnswer {
     private static final int CREATED = 3;
@@ -19,13 +19,13 @@ final class WatchAnswer {
 
     private WatchAnswer() {}
 
-    /** Learns what an answer says. */
+    /** Receives the contents of a watch response. */
     interface Listener {
         void created();
 
         void canceled();
 
-        /** An event with a value, which begins at an index; a deletion has none. */
+        /** Called for an event whose value starts at {@code valueAt}. Not called for deletions. */
         void event(ByteBuf in, int valueAt, int length);
     }
 
@@ -58,7 +58,7 @@ final class WatchAnswer {
         }
     }
 
-    /** Goes behind the tag of a field; false when there is none. */
+    /** Advances past the tag of the given field. Returns false if the field is absent. */
     private static boolean find(ByteBuf in, int end, int field) {
         while (in.readerIndex() < end) {
             long tag = varint(in);

@@ -10,7 +10,9 @@ import dev.quoin.protocol.rpc.WatchRequest;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 
-/** The watches of one connection, on one stream as client libraries keep them. Lives on the connection's event loop. */
+/**
+ * The watches of one connection, sharing one stream as in client libraries. Confined to the connection's event loop.
+ */
 final class WatchCall extends GrpcCall implements WatchAnswer.Listener {
     private static final byte[] PROGRESS = Frames.of(List.of(WatchRequest.newBuilder()
             .setProgressRequest(WatchProgressRequest.getDefaultInstance())
@@ -30,7 +32,7 @@ final class WatchCall extends GrpcCall implements WatchAnswer.Listener {
         return connection;
     }
 
-    /** Asks how far the watches are, as a kube-apiserver does whose readers wait for a revision. */
+    /** Sends a progress request, as kube-apiserver does while its readers wait for a revision. */
     void askProgress() {
         if (isSent()) {
             ask(EtcdMethods.WATCH, PROGRESS);

@@ -6,9 +6,12 @@ import dev.quoin.benchmarks.http2.GrpcStatus;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Puts, waits until everybody who watches was told, and puts again. Its values begin with the time and its number. */
+/**
+ * Puts a value, waits until every watcher has received the event, and repeats. Each value starts with a timestamp and
+ * the writer's number.
+ */
 final class WatchedWriter extends GrpcCall implements Client {
-    /** What a value needs to hold. */
+    /** The minimum value size: a timestamp and a writer number. */
     static final int STAMP_BYTES = Long.BYTES + Integer.BYTES;
 
     private final GrpcConnection connection;
@@ -19,7 +22,7 @@ final class WatchedWriter extends GrpcCall implements Client {
     private final SplittableRandom random;
     private final Operation put;
     private final byte[] frame;
-    /** The watches that have still to be told, and the put's own answer. */
+    /** The number of outstanding notifications: one per watch, plus the put's response. */
     private final AtomicInteger awaited = new AtomicInteger();
 
     WatchedWriter(GrpcConnection connection, Phase phase, Tally tally, int number, int listeners, long seed) {
@@ -48,7 +51,7 @@ final class WatchedWriter extends GrpcCall implements Client {
         connection.flush();
     }
 
-    /** One more was told; on any event loop. */
+    /** Counts one notification. May be called on any event loop. */
     void told(long now) {
         if (awaited.decrementAndGet() == 0) {
             if (connection.executor().inEventLoop()) {

@@ -7,21 +7,21 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** What the watchers of a run ask for. */
+/** Creates the watch requests of a run. */
 final class Watches {
     private Watches() {}
 
-    /** All watch the first key. */
+    /** Returns watches that all cover the first key. */
     static List<WatchRequest> ofOneKey(int watchers) {
         return Collections.nCopies(watchers, of(KeySpace.keyString(0), ByteString.EMPTY));
     }
 
-    /** All watch everything that a run puts. */
+    /** Returns watches that all cover every benchmark key. */
     static List<WatchRequest> ofAllKeys(int watchers) {
         return Collections.nCopies(watchers, of(KeySpace.keyString(0), KeySpace.keyString(KeySpace.MARK)));
     }
 
-    /** Each watches another key. */
+    /** Returns watches that each cover a different key. */
     static List<WatchRequest> ofOwnKeys(int watchers) {
         return LongStream.range(0, watchers)
                 .mapToObj(number -> of(KeySpace.keyString(number), ByteString.EMPTY))

@@ -25,7 +25,7 @@ final class Watching implements AutoCloseable {
         awaited = new AtomicInteger(watches);
     }
 
-    /** Begins all watches, and waits until the server has them. */
+    /** Creates all watches and waits until the server has confirmed them. */
     static Watching begin(List<GrpcConnection> connections, List<WatchRequest> creations) throws IOException {
         Watching watching = new Watching(creations.size());
         int streams = Math.min(connections.size(), creations.size());
@@ -62,7 +62,7 @@ final class Watching implements AutoCloseable {
         ready.completeExceptionally(new IOException(why));
     }
 
-    /** Completes with the reason when a watch ends that should go on. */
+    /** Returns a future that completes with the reason if a watch ends unexpectedly. */
     CompletableFuture<String> failure() {
         return failure;
     }
@@ -71,12 +71,12 @@ final class Watching implements AutoCloseable {
         return audience;
     }
 
-    /** Says who listens from now on. */
+    /** Sets the receiver of subsequent events. */
     void audience(Audience next) {
         audience = next;
     }
 
-    /** From now on asks every stream for its progress at an interval. */
+    /** Starts sending periodic progress requests on every stream. */
     void askProgress(long millis) {
         for (WatchCall call : calls) {
             timers.add(call.connection()

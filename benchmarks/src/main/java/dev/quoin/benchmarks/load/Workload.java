@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a load asks for. Keys are drawn at random. */
+/** The available workloads. Keys are chosen at random. */
 public enum Workload {
     /** Puts of new and of existing keys, into a store that may be empty. */
     PUT("put", false, "put of random keys, at first into an empty store"),
@@ -16,25 +16,25 @@ public enum Workload {
     GET("get", true, "serializable get"),
     /** Linearizable gets. */
     LINEARIZABLE_GET("linearizable-get", true, "linearizable get"),
-    /** Ranges with many keys in one answer. */
+    /** Range requests that return many keys in one response. */
     LIST("list", true, "linearizable range over --list-keys keys, one answer"),
-    /** Ranges with many keys in a stream of answers. */
+    /** Range requests that return many keys in a stream of responses. */
     LIST_STREAM("list-stream", true, "the same as a RangeStream (etcd 3.7)"),
     /** Compare and put. */
     TXN("txn", true, "transaction: put if the key exists, else get"),
     /** Gets and puts. */
     MIXED("mixed", true, "linearizable gets and --write-percent of puts"),
-    /** Puts of existing keys while what they supersede is removed. */
+    /** Puts of existing keys during a compaction. */
     COMPACTION("compaction", true, "put over existing keys, before and during a compaction of --superseded revisions"),
-    /** Events of one key, for many. */
+    /** Many watchers on one key. */
     WATCH("watch", false, "events of one key to --watchers; a request is an event"),
-    /** Events of all keys, for many. */
+    /** Many watchers on all keys. */
     WATCH_PREFIX("watch-prefix", false, "events of a prefix to --watchers; a request is an event"),
-    /** Events of many keys, each for one. */
+    /** Many watchers, each on its own key. */
     WATCH_OWN("watch-own", false, "events of --watchers keys, each to its own watcher; a request is an event"),
-    /** New leases. */
+    /** Lease grants. */
     LEASE_GRANT("lease-grant", false, "grant of a lease"),
-    /** Leases that go on. */
+    /** Lease keep-alives. */
     LEASE_KEEP_ALIVE("lease-keep-alive", false, "keep-alive of a lease, on a stream for each client"),
     /** Calls that need no data. */
     EMPTY("empty", false, "health check, which tells what a call costs that does nothing"),
@@ -46,14 +46,14 @@ public enum Workload {
             true,
             "linearizable gets of one key by 8 clients, while 64 others put 10 KiB as fast as they can; only gets are "
                     + "measured"),
-    /** What a kube-apiserver asks. */
+    /** The request mix of a kube-apiserver. */
     KUBERNETES(
             "kubernetes",
             true,
             "a kube-apiserver's requests on 4 connections: guarded updates of 10 KiB, gets, pages, streams, leases, "
                     + "beside watches with the values before");
 
-    /** For what is so large or so slow that a thousand at once would measure memory only. */
+    /** The client limit for large or slow requests. With 1,000 of them in flight, the run would only measure memory. */
     private static final int FEW_CLIENTS = 8;
 
     private final String text;
@@ -71,37 +71,37 @@ public enum Workload {
         return text;
     }
 
-    /** One line for people. */
+    /** Returns a one-line description. */
     public String description() {
         return description;
     }
 
-    /** Whether every key has to exist before. */
+    /** Returns true if all keys must be written before the workload runs. */
     public boolean needsData() {
         return needsData;
     }
 
-    /** Whether an answer holds many keys. */
+    /** Returns true if each response contains many keys. */
     public boolean isList() {
         return this == LIST || this == LIST_STREAM;
     }
 
-    /** Whether what is measured are puts before and during maintenance. */
+    /** Returns true if the workload measures puts before and during maintenance. */
     public boolean isOfMaintenance() {
         return this == COMPACTION || this == SNAPSHOT;
     }
 
-    /** Whether what is measured are events. */
+    /** Returns true if the workload measures watch events. */
     boolean isOfEvents() {
         return this == WATCH || this == WATCH_PREFIX || this == WATCH_OWN;
     }
 
-    /** The number of clients that such answers, or so many events, allow. */
+    /** Returns the number of clients to use, which is capped for list workloads. */
     public int clients(int wanted) {
         return isList() ? Math.min(wanted, FEW_CLIENTS) : wanted;
     }
 
-    /** The sizes that were asked for, or those that belong to the workload. */
+    /** Returns the workload's own size settings if it has any, otherwise {@code wanted}. */
     public LoadShape shape(LoadShape wanted) {
         return switch (this) {
             case KUBERNETES -> Kubernetes.shape(wanted);
@@ -110,12 +110,12 @@ public enum Workload {
         };
     }
 
-    /** How many watches see each put of a workload of events. */
+    /** Returns the number of watches that receive each put in a watch workload. */
     int listeners(LoadShape shape) {
         return this == WATCH_OWN ? 1 : shape.watchers();
     }
 
-    /** Which keys are asked for. */
+    /** Returns the order in which keys are chosen. */
     KeyOrder order(LoadShape shape) {
         return switch (this) {
             case WATCH -> KeyOrder.random(1);
@@ -124,7 +124,7 @@ public enum Workload {
         };
     }
 
-    /** What is watched meanwhile. */
+    /** Returns the watches that are open while the workload runs. */
     List<WatchRequest> watches(LoadShape shape) {
         return switch (this) {
             case WATCH -> Watches.ofOneKey(shape.watchers());
@@ -135,7 +135,7 @@ public enum Workload {
         };
     }
 
-    /** The workload of a name. */
+    /** Returns the workload with the given name. */
     public static Workload of(String name) {
         return Arrays.stream(values())
                 .filter(w -> w.text.equals(name))
@@ -144,7 +144,7 @@ public enum Workload {
                         + Arrays.stream(values()).map(Workload::text).collect(Collectors.joining(", "))));
     }
 
-    /** Refuses sizes that do not suit the workload, naming the option. */
+    /** Rejects sizes that do not suit the workload. Error messages name the offending option. */
     public void check(LoadShape shape) {
         if (isList() && shape.listKeys() > shape.keys()) {
             throw new IllegalArgumentException(

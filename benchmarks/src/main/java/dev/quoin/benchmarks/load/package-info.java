@@ -1,4 +1,4 @@
-/** The load: what is asked, by how many, in which order, and what came back how fast. */
+/** The load generator: workloads, clients, key order and latency measurement. */
 @NullMarked
 package dev.quoin.benchmarks.load;
 

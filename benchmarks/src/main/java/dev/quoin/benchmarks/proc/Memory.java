@@ -10,7 +10,7 @@ import java.util.List;
  * @param peakResident the largest resident size since the start, or since {@link ProcessAccount#resetPeak}
  */
 public record Memory(long resident, long proportional, long peakResident) {
-    /** Nothing. */
+    /** Zero usage. */
     public static final Memory NONE = new Memory(0, 0, 0);
 
     /** Reads the lines of {@code smaps_rollup} and {@code status}. */
@@ -28,7 +28,7 @@ public record Memory(long resident, long proportional, long peakResident) {
         throw new IllegalArgumentException("no line " + field + " in " + lines);
     }
 
-    /** Of both. */
+    /** Returns the sum of this usage and another. */
     Memory plus(Memory other) {
         return new Memory(
                 resident + other.resident, proportional + other.proportional, peakResident + other.peakResident);

@@ -8,12 +8,11 @@ package dev.quoin.benchmarks.proc;
  *     ended
  */
 public record ProcStat(String name, long ticks) {
-    /** The kernel reports in units of a hundredth of a second on every architecture that the JVM runs on. */
+    /** The kernel reports CPU time in 10 ms ticks on every architecture that the JVM supports. */
     private static final long NANOS_PER_TICK = 10_000_000;
 
     /**
-     * The fields after the name count from 3, the state; user time is field 14, system time field 15
-     * (proc_pid_stat(5)).
+     * The first field after the name is field 3. User time is field 14 and system time is field 15 (proc_pid_stat(5)).
      */
     private static final int USER_TIME = 14 - 3;
 

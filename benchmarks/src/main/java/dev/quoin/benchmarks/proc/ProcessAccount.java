@@ -9,24 +9,24 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The account of one process, or of several taken together. Reading it costs them nothing. */
+/** Reads the resource usage of one or more processes, without adding overhead to them. */
 public final class ProcessAccount {
     private static final Path PROC = Path.of("/proc");
 
     private final List<Long> pids;
     private final boolean withChildren;
 
-    /** Of a running process and what it started. */
+    /** Creates a reader for a running process and its descendants. */
     public ProcessAccount(long pid) {
         this(pid, true);
     }
 
-    /** Of a running process, with or without the processes that it started. */
+    /** Creates a reader for a running process and, optionally, its descendants. */
     public ProcessAccount(long pid, boolean withChildren) {
         this(List.of(pid), withChildren);
     }
 
-    /** Of running processes, with or without the processes that they started. */
+    /** Creates a reader for running processes and, optionally, their descendants. */
     public ProcessAccount(List<Long> pids, boolean withChildren) {
         this.pids = List.copyOf(pids);
         this.withChildren = withChildren;
@@ -41,7 +41,7 @@ public final class ProcessAccount {
         return sum;
     }
 
-    /** Memory now. */
+    /** Returns the current memory usage. */
     public Memory memory() throws IOException {
         Memory sum = Memory.NONE;
         for (Path process : processes()) {
@@ -52,7 +52,7 @@ public final class ProcessAccount {
         return sum;
     }
 
-    /** Lets the peak of {@link #memory} begin anew at what is resident now (proc_pid_clear_refs(5)). */
+    /** Resets the peak in {@link #memory} to the current resident size (proc_pid_clear_refs(5)). */
     public void resetPeak() throws IOException {
         for (Path process : processes()) {
             Files.writeString(process.resolve("clear_refs"), "5\n", StandardOpenOption.WRITE);
@@ -60,8 +60,8 @@ public final class ProcessAccount {
     }
 
     /**
-     * CPU used so far by the threads that live, in nanoseconds by {@link ThreadGroups#groupOf group}. Finer than
-     * {@link #cpuNanos}, but blind for threads that have ended.
+     * Returns the CPU time of live threads in nanoseconds, by {@link ThreadGroups#groupOf group}. It is more precise
+     * than {@link #cpuNanos}, but omits threads that have exited.
      */
     public Map<String, Long> cpuNanosByThread() throws IOException {
         Map<String, Long> sums = new TreeMap<>();
@@ -80,14 +80,14 @@ public final class ProcessAccount {
             String name = Files.readString(task.resolve("comm")).strip();
             sums.merge(ThreadGroups.groupOf(name), exactNanos(task), Long::sum);
         } catch (IOException e) {
-            // The thread ended between the listing and the reading: the file is gone, or reading it fails.
+            // The thread exited after the directory was listed.
             return;
         }
     }
 
     /**
-     * The scheduler's own account is in nanoseconds; a kernel built without it leaves the one in hundredths of a
-     * second.
+     * Returns a thread's CPU time from the scheduler statistics, or in 10 ms steps if the kernel was built without
+     * them.
      */
     private static long exactNanos(Path task) throws IOException {
         Path schedule = task.resolve("schedstat");

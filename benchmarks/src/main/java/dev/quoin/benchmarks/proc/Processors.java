@@ -6,25 +6,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * How busy others keep the processors of this machine. The load average would not tell: a run that ended a minute ago
- * is still in it.
+ * Measures the CPU usage of other processes on this machine. The load average is unsuitable, because it still includes
+ * a run that ended a minute ago.
  */
 public final class Processors {
     private static final Path ALL = Path.of("/proc/stat");
     private static final Path SELF = Path.of("/proc/self/stat");
 
-    /** Where the first line has the idle time; that of waiting for disks follows (proc_stat(5)). */
+    /** The index of the idle time in the first line. The I/O wait time follows it (proc_stat(5)). */
     private static final int IDLE = 4;
-    /** Behind it stands time that counts among the first ones already. */
+    /** The index of the last field to sum. Later fields are already included in earlier ones. */
     private static final int STEAL = 8;
 
     private Processors() {}
 
     /**
-     * Ticks since the machine started.
+     * CPU ticks since boot.
      *
-     * @param all of every processor
-     * @param idle without work, or waiting for a disk
+     * @param all the total over all processors
+     * @param idle the ticks spent idle or waiting for I/O
      */
     record Ticks(long all, long idle) {
         /** Reads the line about all processors. */
@@ -37,7 +37,7 @@ public final class Processors {
             return new Ticks(all, Long.parseLong(words[IDLE]) + Long.parseLong(words[IDLE + 1]));
         }
 
-        /** The share in use since an earlier moment, in percent, without what one process used. */
+        /** Returns the CPU usage since {@code before} in percent, excluding {@code own} ticks. */
         long busySince(Ticks before, long own) {
             long passed = all - before.all;
             long used = passed - (idle - before.idle) - own;
@@ -45,7 +45,7 @@ public final class Processors {
         }
     }
 
-    /** Looks for a while; answers with a percentage. */
+    /** Samples for the given time and returns the CPU usage of other processes in percent. */
     public static long busyWithOthers(Duration look) throws IOException {
         Ticks before = ticks();
         long own = own();

@@ -4,16 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Threads by what they do: those whose names differ in a number only are one group. */
+/** Groups threads whose names differ only in a number. */
 public final class ThreadGroups {
-    /** Also what is left of it, because the kernel cuts names at 15 bytes. */
+    /** Matches a trailing number or a remnant of one, because the kernel truncates names to 15 bytes. */
     private static final Pattern NUMBER_AT_END = Pattern.compile("([-_#:. ]*\\d+)*[-_#:. ]*$");
 
     private ThreadGroups() {}
 
-    /**
-     * {@code C2 CompilerThread0} and {@code GC Thread#3} without their numbers; a name of nothing else stays as it is.
-     */
+    /** Removes the trailing number from a name such as {@code GC Thread#3}. A purely numeric name is left unchanged. */
     public static String groupOf(String threadName) {
         String group = NUMBER_AT_END.matcher(threadName.trim()).replaceAll("");
         return switch (group) {
@@ -23,7 +21,7 @@ public final class ThreadGroups {
         };
     }
 
-    /** What each group used between two readings, the largest first; groups that used nothing are left out. */
+    /** Returns each group's usage between two readings, largest first. Omits groups with no usage. */
     public static Map<String, Long> used(Map<String, Long> before, Map<String, Long> after) {
         Map<String, Long> used = new LinkedHashMap<>();
         after.entrySet().stream()

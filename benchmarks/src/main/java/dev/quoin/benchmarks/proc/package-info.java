@@ -1,6 +1,5 @@
 /**
- * What the Linux kernel accounts to a process: CPU, memory, threads. Reads {@code /proc}, so nothing has to run in the
- * process.
+ * Reads the CPU, memory and thread usage of a process from Linux's {@code /proc}, without running code in the process.
  */
 @NullMarked
 package dev.quoin.benchmarks.proc;

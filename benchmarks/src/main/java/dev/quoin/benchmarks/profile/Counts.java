@@ -19,7 +19,7 @@ final class Counts {
         return total;
     }
 
-    /** The largest, at most so many; equal ones by name. */
+    /** Returns the names with the highest counts, up to the given limit. Ties are ordered by name. */
     List<Share> largest(int most) {
         return counts.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()))

@@ -3,13 +3,13 @@ package dev.quoin.benchmarks.profile;
 import java.util.List;
 
 /**
- * Where the CPU of a JVM went during a load.
+ * The CPU profile of a JVM under load.
  *
- * @param title the server and what it was asked
- * @param samples how many stacks were seen
- * @param frames the methods on top of the stack, hottest first
- * @param layers the same by layer, with what the JDK does added to the layer that asked for it
- * @param threads the same by group of threads
+ * @param title the server and the workload
+ * @param samples the number of stack samples
+ * @param frames the share of each top-of-stack method, hottest first
+ * @param layers the share of each layer; time in the JDK is charged to the calling layer
+ * @param threads the share of each thread group
  */
 public record CpuProfile(String title, long samples, List<Share> frames, List<Share> layers, List<Share> threads) {
     /** A part of the samples, in percent. */

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Records where another JVM of the same user spends CPU, from outside. It samples CPU time rather than the clock, so a
- * thread that waits is not seen, and one in native code is, under the method that called it. Threads of the JVM itself
- * are not in it.
+ * Profiles another JVM of the same user. It samples CPU time rather than wall time, so waiting threads do not appear,
+ * and native code is charged to the calling method. The JVM's internal threads are not included.
  */
 public final class FlightRecorder {
     /** CPU-time sampling came with JDK 25, on Linux. */
@@ -21,7 +20,7 @@ public final class FlightRecorder {
 
     private final long pid;
 
-    /** For the JVM with a process id. */
+    /** Creates a profiler for the JVM with the given process ID. */
     public FlightRecorder(long pid) {
         this.pid = pid;
     }
@@ -29,7 +28,7 @@ public final class FlightRecorder {
     /** A load that may fail. */
     @FunctionalInterface
     public interface Load {
-        /** Makes the load; returns when it is over. */
+        /** Runs the load and returns when it has finished. */
         void run() throws IOException;
     }
 
@@ -73,7 +72,7 @@ public final class FlightRecorder {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         try {
-            // Some refusals come with exit code 0.
+            // jcmd reports some errors with exit code 0.
             boolean refused = said.contains("Could not") || said.contains("Exception") || said.contains("not found");
             if (process.waitFor() != 0 || refused) {
                 throw new IOException("cannot profile process " + pid + ": " + withoutTrace(said));

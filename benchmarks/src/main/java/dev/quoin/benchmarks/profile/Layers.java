@@ -2,9 +2,9 @@ package dev.quoin.benchmarks.profile;
 
 import java.util.List;
 
-/** Names the layer that a class belongs to, by its package. The first rule that fits wins. */
+/** Maps a class to a layer by its package. The first matching rule applies. */
 final class Layers {
-    /** What is charged to the layer that called it. */
+    /** The layer whose time is charged to its caller. */
     static final String PLATFORM = "JDK";
 
     private static final String CORE = "dev.quoin.core.";
@@ -42,7 +42,7 @@ final class Layers {
 
     static String of(String className) {
         if (className.startsWith(CORE)) {
-            // Each package of the core is a concept, and a layer.
+            // Each package of the core counts as a separate layer.
             String inCore = className.substring(CORE.length());
             int end = inCore.indexOf('.');
             return "core: " + (end < 0 ? "other" : inCore.substring(0, end));

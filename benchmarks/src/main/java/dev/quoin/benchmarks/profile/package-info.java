@@ -1,4 +1,4 @@
-/** Where a server's CPU goes: a flight recording of its JVM, read by frame and by layer. */
+/** CPU profiling: takes a flight recording of a server's JVM and summarizes it by method and by layer. */
 @NullMarked
 package dev.quoin.benchmarks.profile;
 

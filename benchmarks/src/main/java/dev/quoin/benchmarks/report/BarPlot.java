@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** A figure of several servers as bars: the median, with a dot for every round. */
+/** Plots one metric for several servers: a bar for the median and a dot for each round. */
 final class BarPlot {
     private static final int WIDTH = 360;
     private static final int LEFT = 90;
@@ -13,7 +13,7 @@ final class BarPlot {
     private static final int STEP = 26;
     private static final int BAR = 18;
 
-    /** A server's rounds; not empty. */
+    /** One server's values, one per round. Never empty. */
     record Bar(String server, List<Double> values) {}
 
     private BarPlot() {}

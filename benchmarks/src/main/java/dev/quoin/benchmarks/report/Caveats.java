@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The reasons against comparing the figures of a run. */
+/** Warnings about results that are not reliable enough to compare. */
 public final class Caveats {
-    /** Among the facts about a machine: how much of its processors was in use before the run, such as {@code 3 %}. */
+    /** The name of the machine detail that holds the CPU usage before the run, such as {@code 3 %}. */
     public static final String BUSY = "processors busy before the run";
 
-    /** Beside a ratio that no second round has confirmed. */
+    /** The label for a ratio that is based on a single round. */
     static final String ONE_ROUND = "one round";
 
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}) %");
@@ -19,9 +19,9 @@ public final class Caveats {
     private Caveats() {}
 
     /**
-     * The warning about a machine that has other work, if it has.
+     * Returns a warning if the machine was busy before the run.
      *
-     * @param machine facts by name
+     * @param machine the machine details by name
      */
     public static Optional<String> busy(Map<String, String> machine) {
         Matcher busy = PERCENT.matcher(machine.getOrDefault(BUSY, ""));
@@ -31,7 +31,7 @@ public final class Caveats {
                 : Optional.empty();
     }
 
-    /** A ratio, and that it comes from a single round if it does. */
+    /** Returns the ratio, with a label if it is based on a single round. */
     static String ratio(String ratio, long rounds) {
         return ratio.isEmpty() || rounds != 1 ? ratio : ratio + " (" + ONE_ROUND + ")";
     }

@@ -3,7 +3,7 @@ package dev.quoin.benchmarks.report;
 /**
  * A point of a latency distribution.
  *
- * @param percentile of the requests, from 0 to 100
- * @param micros which that share did not exceed
+ * @param percentile the percentile, from 0 to 100
+ * @param micros the latency at that percentile, in microseconds
  */
 public record CurvePoint(double percentile, double micros) {}

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** CPU and p99 of each Quoin as a multiple of the etcd that is better in that figure. */
+/** Computes each Quoin server's CPU and p99 latency relative to the best etcd result for that metric. */
 record EtcdRatios(Collection<String> etcds, Collection<String> quoins) {
     private static final List<Metric> METRICS = List.of(Metric.SERVER_CPU, Metric.P99);
 
-    /** @param runs by their name */
+    /** Returns the plot as SVG. The keys of {@code runs} are the run names. */
     String picture(Map<String, Summary> runs) {
         List<RatioPlot.Row> rows = new ArrayList<>();
         runs.forEach((name, run) -> {

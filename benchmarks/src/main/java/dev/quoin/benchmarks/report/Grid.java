@@ -3,9 +3,9 @@ package dev.quoin.benchmarks.report;
 import java.util.List;
 
 /**
- * A table before anybody has decided how to draw it. The first column holds words, the others numbers.
+ * A table, independent of the output format. The first column holds text and the others hold numbers.
  *
- * @param rows each as long as the header
+ * @param rows the rows, each as long as the header
  */
 record Grid(String title, List<String> header, List<List<String>> rows) {
     /** The width of a column, in characters. */

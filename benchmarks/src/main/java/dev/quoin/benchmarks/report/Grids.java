@@ -21,7 +21,7 @@ final class Grids {
         summary = new Summary(report);
     }
 
-    /** One for each workload and phase. */
+    /** Returns one table per workload and phase. */
     List<Grid> workloads() {
         return summary.titles().stream().map(this::workload).toList();
     }
@@ -43,7 +43,7 @@ final class Grids {
         return new Grid(title, header, rows);
     }
 
-    /** Those that any server has. */
+    /** Returns the metrics to show. Background throughput is included only if a server has it. */
     private List<Metric> metrics(String title) {
         return Arrays.stream(Metric.values())
                 .filter(metric -> metric != Metric.BESIDE
@@ -73,7 +73,7 @@ final class Grids {
         return row;
     }
 
-    /** The servers at rest. */
+    /** Returns the table of idle measurements. */
     Grid states() {
         List<String> header = List.of(
                 "server",
@@ -111,7 +111,7 @@ final class Grids {
         return median.map(m -> String.format(Locale.ROOT, format, m.value())).orElse("");
     }
 
-    /** What the server's CPU for each request was used by, for servers with several kinds of threads. */
+    /** Returns the server's CPU per request by thread group, if it has more than one group. */
     Optional<Grid> threads(String title, String server) {
         List<PhaseRow> rows = summary.rows(title, server);
         if (rows.isEmpty() || rows.getFirst().cpuByThread().size() < 2) {

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A report as one page that needs nothing else: no script, no font, no network. */
+/** Renders a report as a self-contained HTML page without scripts, fonts or network access. */
 public final class HtmlReport {
     private static final String HEAD = """
             <!doctype html>
@@ -48,15 +48,15 @@ public final class HtmlReport {
         palette = new Palette(report);
     }
 
-    /** The page. */
+    /** Returns the page for one run. */
     public static String of(Report report) {
         return of(Map.of("Quoin benchmark", report));
     }
 
     /**
-     * One page for several runs.
+     * Returns one page for several runs.
      *
-     * @param reports by the name of their run, in order
+     * @param reports the reports by run name, in display order
      */
     public static String of(Map<String, Report> reports) {
         StringBuilder page = new StringBuilder(HEAD);

@@ -5,22 +5,22 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
 import java.io.IOException;
 
-/** A report as JSON: every round, nothing rounded. */
+/** Converts a report to and from JSON, with every round and at full precision. */
 public final class JsonReport {
     private static final Gson GSON =
             new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
     private JsonReport() {}
 
-    /** The text. */
+    /** Returns the report as JSON. */
     public static String of(Report report) {
         return GSON.toJson(report) + "\n";
     }
 
     /**
-     * The report that a text was made from.
+     * Parses a JSON report.
      *
-     * @throws IOException saying why it is none, or not one of this version
+     * @throws IOException if the text is not a report or has a different format version
      */
     public static Report read(String text) throws IOException {
         try {

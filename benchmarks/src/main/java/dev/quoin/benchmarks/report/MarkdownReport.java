@@ -8,7 +8,7 @@ import java.util.Map;
 public final class MarkdownReport {
     private MarkdownReport() {}
 
-    /** The page. */
+    /** Returns the report as Markdown. */
     public static String of(Report report) {
         StringBuilder page = new StringBuilder();
         page.append("# Benchmark of ").append(report.date(), 0, 10).append("\n\n");

@@ -4,14 +4,14 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The middle of some rounds, and how far they lie apart.
+ * The median and range of a metric over several rounds.
  *
- * @param value the median; of an even number of rounds, the mean of the middle two
- * @param least the smallest
- * @param most the largest
+ * @param value the median; for an even number of rounds, the mean of the middle two
+ * @param least the minimum
+ * @param most the maximum
  */
 public record Median(double value, double least, double most) {
-    /** Of at least one value. */
+    /** Computes the median and range of a non-empty collection. */
     public static Median of(Collection<Double> values) {
         if (values.isEmpty()) {
             throw new IllegalArgumentException("no values");
@@ -22,7 +22,7 @@ public record Median(double value, double least, double most) {
         return new Median(value, sorted.getFirst(), sorted.getLast());
     }
 
-    /** The same as a ratio to a number. */
+    /** Returns all three values divided by {@code base}. */
     Median over(double base) {
         return new Median(value / base, least / base, most / base);
     }

@@ -3,7 +3,7 @@ package dev.quoin.benchmarks.report;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A figure of a phase. */
+/** A metric of a phase. */
 enum Metric {
     RATE("requests/s", "%,.0f", PhaseRow::requestsPerSecond),
     BESIDE("others/s", "%,.0f", PhaseRow::besidePerSecond),
@@ -34,7 +34,7 @@ enum Metric {
         return format;
     }
 
-    /** Null where it could not be measured. */
+    /** Returns the value, or null if it was not measured. */
     @Nullable
     Double of(PhaseRow row) {
         return row.requests() == 0 ? null : value.apply(row);

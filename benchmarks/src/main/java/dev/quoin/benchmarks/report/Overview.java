@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several runs of the same servers in one table for each figure: a row for each workload of each run, a column for each
- * server, and how the others compare with the best etcd of that row.
+ * Summarizes several runs of the same servers in one table per metric. Each table has a row per run and workload, a
+ * column per server, and the ratios to the best etcd result in that row.
  */
 public final class Overview {
     private static final double MIB = 1 << 20;
@@ -32,9 +32,9 @@ public final class Overview {
     }
 
     /**
-     * The tables as Markdown.
+     * Returns the tables as Markdown.
      *
-     * @param reports by the name of their run
+     * @param reports the reports by run name
      */
     public static String markdown(Map<String, Report> reports) {
         StringBuilder page = new StringBuilder();
@@ -43,18 +43,18 @@ public final class Overview {
     }
 
     /**
-     * The tables for a terminal.
+     * Returns the tables as plain text.
      *
-     * @param reports by the name of their run
+     * @param reports the reports by run name
      */
     public static String text(Map<String, Report> reports) {
         return TerminalReport.text(new Overview(reports).tables());
     }
 
     /**
-     * One picture of all ratios to the better etcd, as SVG; none without an etcd and a Quoin.
+     * Returns an SVG plot of all ratios to the best etcd result, or empty unless both etcd and Quoin were measured.
      *
-     * @param reports by the name of their run
+     * @param reports the reports by run name
      */
     public static Optional<String> picture(Map<String, Report> reports) {
         Overview overview = new Overview(reports);

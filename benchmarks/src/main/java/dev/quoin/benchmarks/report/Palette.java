@@ -2,11 +2,9 @@ package dev.quoin.benchmarks.report;
 
 import java.util.List;
 
-/**
- * One colour for each server, the same in every plot; told apart by people who see few colours (after Okabe and Ito).
- */
+/** Assigns each server the same color in every plot, from the colorblind-safe palette of Okabe and Ito. */
 final class Palette {
-    /** The ground where a figure is better than the baseline's. */
+    /** The background color of the area that is better than the baseline. */
     static final String BETTER = "#009e7318";
 
     private static final String BASELINE = "#8a8f98";

@@ -5,18 +5,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One phase of one server in one round. Times in the unit that the name says.
+ * The results of one phase for one server in one round. Component names include the unit.
  *
  * @param phase {@link #COLD}, {@link #WARM}, {@link #BEFORE} or {@link #DURING}
- * @param errorKinds how many requests failed, by reason
- * @param unsupported methods that the server does not have; then there are no figures
- * @param besidePerSecond requests that were made at the same time and not measured; null when there were none
- * @param serverCpuMicros CPU of the server for each request, failed ones and those beside included; null when the
- *     server's process is not known
- * @param clientCpuMicros the same of the load generator
- * @param residentBytes of the server before the phase; null when its process is not known
- * @param peakBytes the largest resident size during the phase; null when its process is not known
- * @param cpuByThread the server's CPU for each request in microseconds, by group of threads
+ * @param errorKinds the number of failed requests, by reason
+ * @param unsupported the methods that the server does not implement; if there are any, the phase has no results
+ * @param besidePerSecond the throughput of unmeasured background requests; null if there were none
+ * @param serverCpuMicros the server's CPU time per request, including failed and background requests; null if the
+ *     server's process is unknown
+ * @param clientCpuMicros the load generator's CPU time per request
+ * @param residentBytes the server's resident size before the phase; null if its process is unknown
+ * @param peakBytes the peak resident size during the phase; null if the server's process is unknown
+ * @param cpuByThread the server's CPU time per request in microseconds, by thread group
  * @param curve the latency distribution for plots
  */
 public record PhaseRow(
@@ -47,13 +47,13 @@ public record PhaseRow(
     /** After a warm-up. */
     public static final String WARM = "warm";
 
-    /** Of a compaction: right before it. */
+    /** The phase immediately before a compaction or snapshot. */
     public static final String BEFORE = "before";
 
-    /** Of a compaction: from its request to its answer, which comes when all is removed. */
+    /** The phase from the request for a compaction or snapshot until its completion. */
     public static final String DURING = "during";
 
-    /** What a workload is called together with its phase. */
+    /** Returns the workload name followed by the phase name. */
     public String title() {
         return workload + ", " + phase;
     }

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 
-/** The ratios of many loads at a glance: a row for each load, a panel for each figure, a dot for each server. */
+/** Plots the ratios of many workloads: a row per workload, a panel per metric and a dot per server. */
 final class RatioPlot {
     private static final int NAMES = 330;
     private static final int PANEL = 270;
@@ -12,10 +12,10 @@ final class RatioPlot {
     private static final int TOP = 74;
     private static final int STEP = 19;
     private static final int LEGEND_STEP = 90;
-    /** The axis is logarithmic, from an eighth to eight; what lies beyond is drawn at its end. */
+    /** The logarithmic axis runs from 1/8 to 8. Values outside that range are drawn at its ends. */
     private static final int DOUBLINGS = 3;
 
-    /** For each panel the ratio of each server that has one. */
+    /** One row of the plot. Each panel maps server labels to ratios. */
     record Row(String name, List<Map<String, Double>> panels) {}
 
     private RatioPlot() {}

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Everything that a run measured, round by round; what is shown beyond it is computed from it.
+ * All measurements of a run, round by round. Every table and plot is derived from it.
  *
- * @param format {@link #FORMAT}; of the JSON that it came from, if it did
- * @param date of the run, ISO 8601
- * @param command that repeats it
- * @param baseline the label that others are compared with
- * @param machine facts about where it ran, by name
- * @param settings of the load, by name
+ * @param format the format version: {@link #FORMAT}, or the version in the parsed JSON
+ * @param date the date of the run, in ISO 8601 format
+ * @param command the command that repeats the run
+ * @param baseline the label of the server that the others are compared with
+ * @param machine the machine details, by name
+ * @param settings the load settings, by name
  */
 public record Report(
         int format,
@@ -25,6 +25,6 @@ public record Report(
         List<PhaseRow> phases,
         List<ServerRow> states,
         List<CpuProfile> profiles) {
-    /** Changes with every change to these records that older JSON does not fit. */
+    /** The format version. Increment it when a change to these records is incompatible with older JSON. */
     public static final int FORMAT = 1;
 }

@@ -3,16 +3,15 @@ package dev.quoin.benchmarks.report;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server in one round, beside its phases.
+ * The measurements of one server in one round that belong to no phase.
  *
- * @param startMillis from starting the empty server to its first answer to a linearizable read
- * @param restartMillis the same after the load, with all its data; null when it was not started again
- * @param idleCpuPercent CPU without any client's request, in percent of one core, after the load; null when it was not
- *     watched
- * @param residentBytes memory after the load, shared pages counted in full
- * @param proportionalBytes memory after the load, shared pages divided
- * @param peakBytes the largest resident size in any measured phase or at rest
- * @param diskBytes allocated to its data directory after the load
+ * @param startMillis the time from starting the empty server to its first response to a linearizable read
+ * @param restartMillis the startup time after the load, with all data; null if the server was not restarted
+ * @param idleCpuPercent the idle CPU usage after the load, in percent of one core; null if it was not measured
+ * @param residentBytes memory after the load, with shared pages counted in full (RSS)
+ * @param proportionalBytes memory after the load, with shared pages divided among processes (PSS)
+ * @param peakBytes the peak resident size in any measured phase or while idle
+ * @param diskBytes the disk space allocated to the data directory after the load
  */
 public record ServerRow(
         int round,
@@ -24,7 +23,7 @@ public record ServerRow(
         long proportionalBytes,
         long peakBytes,
         long diskBytes) {
-    /** The same row with the time of a restart. */
+    /** Returns a copy with the restart time set. */
     public ServerRow restarted(double millis) {
         return new ServerRow(
                 round,

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rounds of a report taken together. A ratio is taken within each round, side by side; its median is over the
+ * Aggregates the rounds of a report. Ratios are computed within each round, and their median is then taken over the
  * rounds.
  */
 final class Summary {
@@ -38,7 +38,7 @@ final class Summary {
                 .toList();
     }
 
-    /** How often a server was measured beside the baseline. */
+    /** Returns the number of rounds in which both the server and the baseline were measured. */
     int rounds(String title, String server) {
         return Math.min(
                 rows(title, server).size(), rows(title, report.baseline()).size());
@@ -72,7 +72,10 @@ final class Summary {
         return values.isEmpty() ? Optional.empty() : Optional.of(Median.of(values));
     }
 
-    /** To the baseline of the same round; none for the baseline itself, or where a round has no counterpart. */
+    /**
+     * Returns the median ratio to the baseline in the same round. Empty for the baseline itself, or if no round has
+     * both values.
+     */
     Optional<Median> ratio(String title, String server, Metric metric) {
         if (server.equals(report.baseline())) {
             return Optional.empty();

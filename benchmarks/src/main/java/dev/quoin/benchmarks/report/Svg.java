@@ -13,14 +13,14 @@ final class Svg {
                 width, height, width, height, escape(description));
     }
 
-    /** Makes the picture readable as a file of its own, on any ground. Comes first. */
+    /** Adds styles and a background, so that the image is readable as a standalone file. Call this first. */
     Svg ownPaper() {
         add("<style>.paper~text{font:12px sans-serif;fill:#222}.paper~.grid{stroke:#8884}</style>");
         add("<rect class=\"paper\" width=\"100%%\" height=\"100%%\" fill=\"#fff\"/>");
         return this;
     }
 
-    /** A circle, a square or a triangle, so that colour is not all that tells them apart. */
+    /** Draws a circle, square or triangle, so that servers can be distinguished without color. */
     Svg mark(double x, double y, int kind, String color) {
         String outline = switch (kind % 3) {
             case 0 -> "m-5 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0";

@@ -8,7 +8,7 @@ import java.util.List;
 public final class TerminalReport {
     private TerminalReport() {}
 
-    /** All tables, below what speaks against comparing them. */
+    /** Returns all tables, preceded by any warnings. */
     public static String of(Report report) {
         Grids grids = new Grids(report);
         List<Grid> tables = new ArrayList<>(grids.workloads());
@@ -23,7 +23,7 @@ public final class TerminalReport {
         return warnings + text(tables);
     }
 
-    /** A profile alone. */
+    /** Returns the tables of one profile. */
     public static String of(CpuProfile profile) {
         return text(Grids.profile(profile));
     }

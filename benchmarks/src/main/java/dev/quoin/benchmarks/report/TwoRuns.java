@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Two runs side by side, such as those of two commits. A difference counts where the rounds of one run all lie on the
- * same side of those of the other; anything less may be the machine's noise.
+ * Compares two runs, such as those of two commits. A difference counts only if the ranges of their rounds do not
+ * overlap; anything less may be noise.
  */
 public final class TwoRuns {
     private static final List<Metric> METRICS = List.of(Metric.RATE, Metric.P99, Metric.SERVER_CPU);
@@ -16,7 +16,7 @@ public final class TwoRuns {
 
     private TwoRuns() {}
 
-    /** A table for each workload that both have, for each server of the same label. */
+    /** Returns a table for each workload in both runs, matching servers by label. */
     public static String compare(Report before, Report after) {
         Summary old = new Summary(before);
         Summary young = new Summary(after);
@@ -45,7 +45,7 @@ public final class TwoRuns {
         return rows;
     }
 
-    /** @param single whether one of the runs has a single round, which says nothing of its noise */
+    /** Returns one row. {@code single} means that one run has only one round, so its noise is unknown. */
     private static List<String> row(String server, Metric metric, Median before, Median after, boolean single) {
         boolean differs = before.most() < after.least() || after.most() < before.least();
         return List.of(

@@ -1,4 +1,4 @@
-/** What was measured, and how it is shown: as a table, JSON, Markdown and a page with plots. */
+/** Benchmark results and their output formats: plain text, JSON, Markdown and HTML with plots. */
 @NullMarked
 package dev.quoin.benchmarks.report;
 

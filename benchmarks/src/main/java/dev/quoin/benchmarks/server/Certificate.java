@@ -10,14 +10,13 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * A certificate for the loopback address that vouches for itself, and its key: one for all members, on both of their
- * ports.
+ * A self-signed certificate for the loopback address, and its key. All members use it on their client and peer ports.
  */
 record Certificate(Path certificate, Path key) {
     private static final String PASSWORD = "changeit";
     private static final String ALIAS = "bench";
 
-    /** Makes one in a folder. */
+    /** Generates a certificate in the given directory. */
     static Certificate in(Path folder) throws IOException {
         Path store = folder.resolve("member.p12");
         String keytool =
@@ -54,7 +53,10 @@ record Certificate(Path certificate, Path key) {
                 folder.resolve(name), "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n");
     }
 
-    /** The flags by which a member shows it to everybody, and believes other members who do. Clients need none. */
+    /**
+     * Returns the flags that make a member present this certificate and trust peers that do. Clients need no
+     * certificate.
+     */
     List<String> flags() {
         return List.of(
                 "--cert-file=" + certificate,

@@ -10,11 +10,11 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** Folders of a run. */
+/** Directory utilities. */
 public final class Folders {
     private Folders() {}
 
-    /** Deletes a folder with all in it; also while something in it disappears by itself. */
+    /** Deletes a directory recursively. Tolerates files that disappear concurrently. */
     public static void delete(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return;
@@ -43,7 +43,8 @@ public final class Folders {
     }
 
     /**
-     * What the file system has allocated to a folder, in bytes. Java does not tell; sparse files make the difference.
+     * Returns the bytes allocated to a directory. Uses du, because Java cannot report the allocated size of sparse
+     * files.
      */
     public static long bytesOnDisk(Path folder) throws IOException {
         Process du = new ProcessBuilder("du", "-s", "-B1", folder.toString())

@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Asks a server for a key until it answers. */
+/** Polls a server with reads until it responds. */
 public final class ReadyProbe {
     private static final Duration PAUSE = Duration.ofMillis(10);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
@@ -23,13 +23,13 @@ public final class ReadyProbe {
     private final GrpcConnector connector;
     private final InetSocketAddress address;
 
-    /** Of the server at an address. */
+    /** Creates a probe for the server at the given address. */
     public ReadyProbe(GrpcConnector connector, InetSocketAddress address) {
         this.connector = connector;
         this.address = address;
     }
 
-    /** Returns once the process answers a linearizable read; fails when it ends before, or does not within the time. */
+    /** Waits until the process serves a linearizable read. Throws if the process exits or the timeout expires first. */
     void await(Process process, Duration atMost) throws IOException {
         long end = System.nanoTime() + atMost.toNanos();
         while (process.isAlive() && System.nanoTime() - end < 0) {

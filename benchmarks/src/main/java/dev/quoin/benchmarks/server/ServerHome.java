@@ -15,13 +15,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the members of one server's cluster live during a round, over restarts: a folder and their addresses. Closing
- * deletes the folder.
+ * The directory and addresses of one cluster, which persist across restarts within a round. Closing deletes the
+ * directory.
  */
 public final class ServerHome implements AutoCloseable {
     private static final String NAME = "bench";
     private static final int FIRST_PORT = 10_000;
-    /** From here on Linux chooses ports for outgoing connections. */
+    /** The start of Linux's ephemeral port range. */
     private static final int EPHEMERAL_PORTS = 32_768;
 
     private final ServerSpec spec;
@@ -30,19 +30,22 @@ public final class ServerHome implements AutoCloseable {
     private final List<InetSocketAddress> clients = new ArrayList<>();
     private final List<InetSocketAddress> peers = new ArrayList<>();
 
-    /** A new, empty folder in another one, for a cluster of some members. */
+    /** Chooses the members' ports and creates an empty directory under {@code parent}. */
     public ServerHome(ServerSpec spec, Path parent, int members) throws IOException {
         this.spec = spec;
         for (int i = 0; i < members; i++) {
             clients.add(freeAddress());
             peers.add(freeAddress());
         }
-        // Servers have it as their working directory, where a relative path would lead elsewhere.
+        // Use an absolute path, because this is also the servers' working directory.
         folder = Files.createTempDirectory(parent.toAbsolutePath(), "quoin-bench-" + spec.label() + "-");
         certificate = spec.tls() ? Certificate.in(folder) : null;
     }
 
-    /** A port that the system gives to no outgoing connection, so that it is still free after a restart. */
+    /**
+     * Returns an address with a free port below the ephemeral range, so that no outgoing connection takes it during a
+     * restart.
+     */
     private InetSocketAddress freeAddress() throws IOException {
         InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         while (true) {
@@ -53,7 +56,7 @@ public final class ServerHome implements AutoCloseable {
                     return address;
                 }
             } catch (BindException taken) {
-                // Another one will do.
+                // Try another port.
             }
         }
     }
@@ -111,7 +114,7 @@ public final class ServerHome implements AutoCloseable {
         return (spec.tls() ? "https" : "http") + "://127.0.0.1:" + address.getPort();
     }
 
-    /** What the data of all members occupies. */
+    /** Returns the disk space that the data of all members occupies. */
     public long bytesOnDisk() throws IOException {
         return Folders.bytesOnDisk(data());
     }

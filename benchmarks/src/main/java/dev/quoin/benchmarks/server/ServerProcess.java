@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A running server of one member or more, with its data in a folder that outlives it. */
+/** The running processes of a cluster with one or more members. The data directory outlives them. */
 public final class ServerProcess implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
@@ -27,7 +27,7 @@ public final class ServerProcess implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    /** Starts a server where it may have lived before; returns when each member answers a linearizable read. */
+    /** Starts the members, reusing any existing data, and waits until each serves a linearizable read. */
     public static ServerProcess start(ServerHome home, GrpcConnector connector) throws IOException {
         ServerProcess server = new ServerProcess(home);
         long begun = System.nanoTime();
@@ -68,12 +68,12 @@ public final class ServerProcess implements AutoCloseable {
         return lines.isEmpty() ? "; it wrote no log" : "; its last line: " + lines.getLast();
     }
 
-    /** Where clients connect: each member. */
+    /** Returns the client address of each member. */
     public List<InetSocketAddress> addresses() {
         return home.clients();
     }
 
-    /** From starting the processes to the first answer of each to a linearizable read. */
+    /** Returns the time from launch until every member had served a linearizable read. */
     public Duration startTime() {
         return startTime;
     }
@@ -83,12 +83,12 @@ public final class ServerProcess implements AutoCloseable {
         return members.getFirst().pid();
     }
 
-    /** What the kernel accounts to all members. */
+    /** Returns a reader for the combined resource usage of all members. */
     public ProcessAccount account() {
         return new ProcessAccount(members.stream().map(Process::pid).toList(), true);
     }
 
-    /** Asks the members to end, and makes them end when they do not. */
+    /** Sends SIGTERM to the members, and kills them if they do not exit in time. */
     @Override
     public void close() throws IOException {
         members.forEach(Process::destroy);

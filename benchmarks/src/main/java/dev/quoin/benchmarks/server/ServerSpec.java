@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A server that takes etcd's flags.
+ * A server that accepts etcd's flags.
  *
  * @param label its name in the report
- * @param executable what is started
- * @param flags what it is given beyond its data directory and its addresses
- * @param tls whether clients and members talk to it over TLS
+ * @param executable the program to start
+ * @param flags its flags, other than the data directory and addresses
+ * @param tls whether client and peer connections use TLS
  */
 public record ServerSpec(String label, Path executable, List<String> flags, boolean tls) {
     /** Copies the flags. */
@@ -17,7 +17,7 @@ public record ServerSpec(String label, Path executable, List<String> flags, bool
         flags = List.copyOf(flags);
     }
 
-    /** Whether this is what others are compared with, if nobody says otherwise. */
+    /** Returns true if the label starts with "etcd". The first such server is the default baseline. */
     public boolean isEtcd() {
         return label.startsWith("etcd");
     }

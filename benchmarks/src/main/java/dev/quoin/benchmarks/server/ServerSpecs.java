@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads {@code --compare rocksdb,lmdb,etcd=PATH}. A name alone is a backend of Quoin; {@code label=PATH} is any
- * executable that takes etcd's flags, or a folder with {@code etcd} in it.
+ * Parses {@code --compare rocksdb,lmdb,etcd=PATH}. A bare name selects a Quoin backend. In {@code label=PATH}, the path
+ * is an executable that accepts etcd's flags, or a directory that contains {@code etcd}.
  */
 public final class ServerSpecs {
     private final Optional<Path> quoin;
@@ -22,11 +22,11 @@ public final class ServerSpecs {
     private final List<String> tls;
 
     /**
-     * A reader.
+     * Creates a parser.
      *
-     * @param quoin the launcher for backends, if there is one
-     * @param flags of the form {@code label=--some-flag=value}
-     * @param tls labels of those that are run with TLS
+     * @param quoin the Quoin launcher, if available
+     * @param flags server flags in the form {@code label=--some-flag=value}
+     * @param tls the labels of the servers that use TLS
      */
     public ServerSpecs(Optional<Path> quoin, List<String> flags, List<String> tls) {
         this.quoin = quoin;

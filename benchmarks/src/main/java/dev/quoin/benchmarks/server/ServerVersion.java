@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 public final class ServerVersion {
     private ServerVersion() {}
 
-    /** The lines that name versions of servers, joined. */
+    /** Returns the server version lines of the {@code --version} output, joined with commas. */
     public static String of(ServerSpec spec) throws IOException {
         Process process = new ProcessBuilder(spec.executable().toString(), "--version")
                 .redirectErrorStream(true)

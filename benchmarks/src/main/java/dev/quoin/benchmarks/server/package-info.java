@@ -1,7 +1,4 @@
-/**
- * The servers that are measured: how to start, await, observe and stop each, always on loopback and in a folder of its
- * own.
- */
+/** Starts, monitors and stops the measured servers. Each runs on loopback in its own directory. */
 @NullMarked
 package dev.quoin.benchmarks.server;
 

@@ -59,19 +59,19 @@ class BenchTest {
                 "--compare a=/bin/cat --tls b                 | --tls names no server that is compared: b",
                 "--compare a=/bin/cat --server-flag b         | --server-flag is label=flag, not b",
             })
-    void whatCannotBeRunIsRefusedInOneLine(String arguments, String message) {
+    void rejectsInvalidOptionsWithOneLineError(String arguments, String message) {
         assertThat(run(arguments.split(" +"))).isEqualTo(2);
         assertThat(err.toString().strip()).isEqualTo("bench: " + message);
     }
 
     @Test
-    void aServerThatIsNotThereIsNamed() {
+    void reportsUnreachableServer() {
         assertThat(run("--endpoint", "127.0.0.1:1")).isEqualTo(1);
         assertThat(err.toString().lines()).last().asString().startsWith("bench: cannot connect to 127.0.0.1:1: ");
     }
 
     @Test
-    void aServerThatEndsIsSaidToHaveEnded() {
+    void reportsServerExit() {
         assertThat(run("--compare", "broken=/bin/false", "--work-dir", folder.toString()))
                 .isEqualTo(1);
         assertThat(err.toString()).contains("bench: broken ended with exit code 1");
@@ -79,14 +79,14 @@ class BenchTest {
     }
 
     @Test
-    void aFileThatIsNoReportIsRefused() throws IOException {
+    void rejectsFileThatIsNotAReport() throws IOException {
         Path other = Files.writeString(folder.resolve("other.json"), "{}");
         assertThat(run("render", other.toString())).isEqualTo(1);
         assertThat(err.toString().strip()).isEqualTo("bench: " + other + ": not a report of format 1");
     }
 
     @Test
-    void aFileThatIsNotThereIsRefused() {
+    void rejectsMissingReportFile() {
         assertThat(run("render", folder.resolve("none.json").toString())).isEqualTo(1);
         assertThat(err.toString().strip()).isEqualTo("bench: " + folder.resolve("none.json") + ": no such file");
     }

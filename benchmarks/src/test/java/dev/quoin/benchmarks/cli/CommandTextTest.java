@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandTextTest {
     @Test
-    void filesOfThisMachineAreLeftOut() {
+    void omitsLocalPaths() {
         assertThat(CommandText.of(List.of(
                         "--compare",
                         "rocksdb,etcd=/usr/bin/etcd,old=../old/etcd,lmdb",

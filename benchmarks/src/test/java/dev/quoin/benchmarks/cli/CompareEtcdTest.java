@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** A whole comparison, small, of an etcd with itself. Needs one in the folder that QUOIN_PEER_BIN names. */
+/** Runs small end-to-end comparisons of etcd with itself. Requires etcd in the directory {@code QUOIN_PEER_BIN}. */
 class CompareEtcdTest {
     @TempDir
     Path folder;
@@ -41,7 +41,7 @@ class CompareEtcdTest {
     }
 
     @Test
-    void aRestartCanBeLeftOut() throws IOException {
+    void restartCanBeSkipped() throws IOException {
         Report report = run("--compare etcd=PEER --workload put --rounds 1 --idle 0s --without-restart");
         assertThat(report.states())
                 .singleElement()
@@ -49,7 +49,7 @@ class CompareEtcdTest {
     }
 
     @Test
-    void everyServerHasItsTurnInEveryRound() throws IOException {
+    void measuresEveryServerInEveryRound() throws IOException {
         Report report = run("--compare etcd=PEER,same=PEER/etcd --server-flag same=--max-txn-ops=200 --tls same "
                 + "--workload put,get --rounds 2 --cold 50 --idle 0s");
         assertThat(report.baseline()).isEqualTo("etcd");
@@ -90,7 +90,7 @@ class CompareEtcdTest {
     }
 
     @Test
-    void everyWorkloadIsAnswered() throws IOException {
+    void runsEveryWorkloadWithoutErrors() throws IOException {
         Report report = run("--compare etcd=PEER --rounds 1 --idle 200ms "
                 + "--workload put,update,get,linearizable-get,list,list-stream,txn,mixed,"
                 + "lease-grant,lease-keep-alive,empty,reads-under-writes");
@@ -115,7 +115,7 @@ class CompareEtcdTest {
     }
 
     @Test
-    void everyWatcherIsToldOfEveryPut() throws IOException {
+    void everyWatcherReceivesEveryPut() throws IOException {
         Report report =
                 run("--compare etcd=PEER --rounds 1 --idle 0s --duration 1m --workload watch,watch-prefix,watch-own");
         assertThat(report.phases())

@@ -49,7 +49,7 @@ class GrpcConnectionTest {
     }
 
     @Test
-    void callsAreAnsweredAndLookLikeGrpc() {
+    void sendsValidGrpcRequestsAndReceivesResponses() {
         GrpcPeer peer = peer(new Http2Settings(), (request, stream) -> GrpcPeer.ok(stream, 300));
         TestCall[] calls = IntStream.range(0, 50)
                 .mapToObj(i -> new TestCall(i % 2 == 0 ? EtcdMethods.KV_PUT : EtcdMethods.KV_RANGE, 100))
@@ -68,7 +68,7 @@ class GrpcConnectionTest {
     }
 
     @Test
-    void manyRequestsOneAfterTheOtherKeepTheHeaderTablesInStep() {
+    void sequentialRequestsKeepHeaderTablesInSync() {
         GrpcPeer peer = peer(new Http2Settings().headerTableSize(128), (request, stream) -> {
             if (request.body().length % 3 == 0) {
                 GrpcPeer.error(stream, 5, "size " + request.body().length);
@@ -86,7 +86,7 @@ class GrpcConnectionTest {
     }
 
     @Test
-    void requestsLargerThanEveryWindowArriveWhole() {
+    void sendsRequestsLargerThanFlowControlWindows() {
         GrpcPeer peer = peer(new Http2Settings().initialWindowSize(1000), (request, stream) -> GrpcPeer.ok(stream, 1));
         assertThat(run(
                         peer,
@@ -100,7 +100,7 @@ class GrpcConnectionTest {
     }
 
     @Test
-    void answersLargerThanEveryWindowArriveWhole() {
+    void receivesResponsesLargerThanFlowControlWindows() {
         GrpcPeer peer = peer(new Http2Settings(), (request, stream) -> GrpcPeer.ok(stream, 40_000_000));
         TestCall call = new TestCall(EtcdMethods.KV_RANGE, 10);
         assertThat(run(peer, call)).containsOnly(GrpcStatus.OK);
@@ -108,7 +108,7 @@ class GrpcConnectionTest {
     }
 
     @Test
-    void callsBeyondTheServersLimitWaitForTheirTurn() {
+    void queuesCallsAboveConcurrentStreamLimit() {
         GrpcPeer peer = peer(new Http2Settings().maxConcurrentStreams(2), (request, stream) -> GrpcPeer.ok(stream, 1));
         TestCall[] calls = IntStream.range(0, 20)
                 .mapToObj(i -> new TestCall(EtcdMethods.KV_PUT, 10))
@@ -117,7 +117,7 @@ class GrpcConnectionTest {
     }
 
     @Test
-    void aCallThatGoesOnAsksFurtherOnItsStream() {
+    void streamingCallSendsMoreRequestsOnSameStream() {
         GrpcPeer peer = peer(new Http2Settings(), (request, stream) -> GrpcPeer.ok(stream, 1));
         GrpcConnection connection = connector.connect(peer.address()).join();
         TestCall call = new TestCall(EtcdMethods.WATCH, 10);

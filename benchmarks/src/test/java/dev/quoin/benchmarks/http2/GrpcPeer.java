@@ -27,12 +27,12 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
-/** An HTTP/2 server that answers every gRPC call in one way, and remembers what it was asked. */
+/** An HTTP/2 server that handles every gRPC call with the same handler and records the requests. */
 final class GrpcPeer implements AutoCloseable {
     /** A request as it arrived. */
     record Request(Http2Headers headers, byte[] body) {}
 
-    /** How a request is answered. */
+    /** Responds to a request. */
     @FunctionalInterface
     interface Answer {
         void to(Request request, ChannelHandlerContext stream);

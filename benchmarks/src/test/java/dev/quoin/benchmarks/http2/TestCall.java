@@ -4,7 +4,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** A call that is made once, and remembers its end. */
+/** A single-use call that records its final status. */
 final class TestCall extends GrpcCall {
     final CompletableFuture<GrpcStatus> done = new CompletableFuture<>();
     boolean goesOn;

@@ -29,14 +29,14 @@ class LoadRulesTest {
     }
 
     @Test
-    void aBudgetGivesOutItsRequestsAndNoMore() {
+    void budgetEnforcesRequestLimit() {
         Budget budget = new Budget(Duration.ofHours(1), 2);
         long now = System.nanoTime();
         assertThat(LongStream.range(0, 4).map(i -> budget.take(now))).containsExactly(0L, 1L, -1L, -1L);
     }
 
     @Test
-    void aBudgetEndsWithItsTime() {
+    void budgetEnforcesTimeLimit() {
         Budget budget = new Budget(Duration.ofHours(1), Long.MAX_VALUE);
         long now = System.nanoTime();
         assertThat(budget.take(now)).isZero();
@@ -44,7 +44,7 @@ class LoadRulesTest {
     }
 
     @Test
-    void aRateGivesEachRequestItsTurn() {
+    void rateLimitSchedulesRequests() {
         Budget budget = new Budget(Duration.ofHours(1), Long.MAX_VALUE, 1000);
         long now = System.nanoTime();
         long wait = budget.early(5000, now);
@@ -54,7 +54,7 @@ class LoadRulesTest {
     }
 
     @Test
-    void withARateLatencyCountsFromARequestsTurn() {
+    void rateLimitedLatencyStartsAtScheduledTime() {
         Budget budget = new Budget(Duration.ofHours(1), Long.MAX_VALUE, 1000);
         long late = System.nanoTime() + Duration.ofSeconds(3).toNanos();
         long due = budget.due(1000, late);
@@ -73,7 +73,7 @@ class LoadRulesTest {
     }
 
     @Test
-    void theMixIsAsWeighted() {
+    void mixedWorkloadFollowsWeights() {
         LoadShape shape = new LoadShape(1, 1, 1, 8, 10, 1, 20, 1);
         Phase phase = new Phase(
                 Workload.MIXED.operations(shape),

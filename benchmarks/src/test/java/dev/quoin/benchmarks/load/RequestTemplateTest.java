@@ -46,7 +46,7 @@ class RequestTemplateTest {
     }
 
     @Test
-    void getsSayWhetherTheyAreSerializable() throws InvalidProtocolBufferException {
+    void getsSetSerializableFlag() throws InvalidProtocolBufferException {
         Requests requests = new Requests(shape(8));
         assertThat(RangeRequest.parseFrom(filled(requests.get(true, 1), 99_999, 8)))
                 .isEqualTo(RangeRequest.newBuilder()
@@ -67,7 +67,7 @@ class RequestTemplateTest {
     }
 
     @Test
-    void anUpdateNamesOneKeyInAllPlaces() throws InvalidProtocolBufferException {
+    void updateUsesSameKeyInCompareAndBothBranches() throws InvalidProtocolBufferException {
         TxnRequest txn = TxnRequest.parseFrom(filled(new Requests(shape(256)).update(1), 77, 256));
         assertThat(txn.getCompare(0).getKey()).isEqualTo(key(77));
         assertThat(txn.getSuccess(0).getRequestPut().getKey()).isEqualTo(key(77));
@@ -76,7 +76,7 @@ class RequestTemplateTest {
     }
 
     @Test
-    void aFillPutsKeysInARow() throws InvalidProtocolBufferException {
+    void fillPutsConsecutiveKeys() throws InvalidProtocolBufferException {
         TxnRequest txn = TxnRequest.parseFrom(filled(new Requests(shape(300)).fill(64), 640, 300));
         assertThat(txn.getSuccessList().stream().map(RequestOp::getRequestPut).map(PutRequest::getKey))
                 .containsExactlyElementsOf(java.util.stream.LongStream.range(640, 704)

@@ -46,7 +46,7 @@ class WatchAnswerTest implements WatchAnswer.Listener {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 7, 1000})
-    void whatAWatchSaysIsHeardHoweverFramesCutIt(int frame) {
+    void parsesWatchResponsesAcrossFrameBoundaries(int frame) {
         WatchResponse.Builder answer = WatchResponse.newBuilder()
                 .setHeader(ResponseHeader.newBuilder().setRevision(7).setClusterId(-1))
                 .setWatchId(3);

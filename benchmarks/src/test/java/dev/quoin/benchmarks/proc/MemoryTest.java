@@ -20,7 +20,7 @@ class MemoryTest {
     }
 
     @Test
-    void aMissingLineIsNamed() {
+    void reportsMissingLine() {
         assertThatThrownBy(() -> Memory.parse(List.of("Rss: 1 kB"), List.of())).hasMessageContaining("Pss:");
     }
 }

@@ -20,7 +20,7 @@ class ProcStatTest {
     }
 
     @Test
-    void refusesWhatIsNoStatLine() {
+    void rejectsMalformedStatLine() {
         assertThatThrownBy(() -> ProcStat.parse("nonsense")).hasMessageContaining("nonsense");
         assertThatThrownBy(() -> ProcStat.parse("1 (x) S 1 2 3")).hasMessageContaining("1 (x) S 1 2 3");
     }

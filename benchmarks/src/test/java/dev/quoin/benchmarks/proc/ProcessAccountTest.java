@@ -14,7 +14,7 @@ class ProcessAccountTest {
             new ProcessAccount(ProcessHandle.current().pid(), false);
 
     @Test
-    void workOfThisProcessShowsInItsAccount() throws IOException {
+    void reportsCpuTimeOfThisProcess() throws IOException {
         long before = self.cpuNanos();
         long threadsBefore = sumOfThreads();
         long end = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() + 100_000_000L;
@@ -39,7 +39,7 @@ class ProcessAccountTest {
     }
 
     @Test
-    void thePeakOfAPhaseForgetsWhatWasBefore() throws IOException {
+    void resetClearsPeakMemory() throws IOException {
         long before = self.memory().resident();
         try (Arena arena = Arena.ofConfined()) {
             arena.allocate(LARGE).fill((byte) 1);
@@ -51,7 +51,7 @@ class ProcessAccountTest {
     }
 
     @Test
-    void childrenAreIncludedOnlyWhenAsked() throws IOException {
+    void includesChildProcessesOnlyOnRequest() throws IOException {
         Process child = new ProcessBuilder("cat").start();
         try {
             long mine = self.memory().resident();

@@ -6,7 +6,7 @@ import dev.quoin.benchmarks.proc.Processors.Ticks;
 import org.junit.jupiter.api.Test;
 
 class ProcessorsTest {
-    /** User 1000, nice 0, system 500, idle 8000, waiting 400, interrupts 60 and 40, steal 0; guest 300 of the user. */
+    /** User 1000 (including guest 300), nice 0, system 500, idle 8000, iowait 400, irq 60, softirq 40, steal 0. */
     private static final Ticks BEFORE = Ticks.parse("cpu  1000 0 500 8000 400 60 40 0 300 0");
 
     @Test
@@ -15,7 +15,7 @@ class ProcessorsTest {
     }
 
     @Test
-    void whatThisProcessUsesIsNoOtherWork() {
+    void excludesOwnCpuUsage() {
         Ticks after = Ticks.parse("cpu  1060 0 500 8030 410 60 40 0 300 0");
         assertThat(after.busySince(BEFORE, 0)).isEqualTo(60);
         assertThat(after.busySince(BEFORE, 50)).isEqualTo(10);

@@ -23,7 +23,7 @@ class ThreadGroupsTest {
     }
 
     @Test
-    void whatWasUsedIsTheDifferenceLargestFirst() {
+    void reportsUsageDifferencesLargestFirst() {
         Map<String, Long> used = ThreadGroups.used(
                 Map.of("loop", 10L, "log", 5L, "gone", 9L), Map.of("loop", 13L, "log", 5L, "new", 40L));
         assertThat(used).containsExactly(Map.entry("new", 40L), Map.entry("loop", 3L));

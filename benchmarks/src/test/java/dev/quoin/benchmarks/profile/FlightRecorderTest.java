@@ -10,7 +10,7 @@ class FlightRecorderTest {
     private long sink;
 
     @Test
-    void whatThisJvmIsBusyWithIsFound() throws IOException {
+    void findsHotMethodInThisJvm() throws IOException {
         CpuProfile profile = new FlightRecorder(ProcessHandle.current().pid()).during("busy", this::burn);
         assertThat(profile.title()).isEqualTo("busy");
         assertThat(profile.samples()).isPositive();
@@ -23,7 +23,10 @@ class FlightRecorderTest {
                 .isBetween(99.0, 101.0);
     }
 
-    /** Burns about a second of CPU. It calls nothing: java may name a method that it put into its caller instead. */
+    /**
+     * Uses about 1 s of CPU. It calls no methods, because the profiler could attribute the samples to an inlined
+     * callee.
+     */
     private void burn() {
         for (long i = 0; i < 1_000_000_000L; i++) {
             sink = sink * 31 + i;
@@ -31,7 +34,7 @@ class FlightRecorderTest {
     }
 
     @Test
-    void aProcessThatIsNoJvmIsRefused() throws IOException {
+    void rejectsNonJvmProcess() throws IOException {
         Process cat = new ProcessBuilder("cat").start();
         try {
             assertThatThrownBy(() -> new FlightRecorder(cat.pid()).during("cat", () -> {}))

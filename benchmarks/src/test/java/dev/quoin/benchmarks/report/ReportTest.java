@@ -44,7 +44,7 @@ class ReportTest {
     }
 
     @Test
-    void aBusyMachineIsToldAboveTheTables() {
+    void printsBusyMachineWarningAboveTables() {
         String busy = TerminalReport.of(with(Map.of(Caveats.BUSY, "97 %"), report.phases()));
         assertThat(busy.strip())
                 .startsWith("WARNING: this machine was busy before the run (97 % of its processors): do not compare");
@@ -53,7 +53,7 @@ class ReportTest {
     }
 
     @Test
-    void aRatioOfASingleRoundSaysSo() {
+    void labelsRatioFromSingleRound() {
         Report single =
                 with(Map.of(), List.of(Samples.row(1, "rocksdb", 2000, 10.0), Samples.row(1, "etcd", 1000, 40.0)));
         assertThat(TerminalReport.of(single)).contains(" 2.00 (one round) ", " 0.25 (one round) ");
@@ -63,7 +63,7 @@ class ReportTest {
     }
 
     @Test
-    void markdownTablesAreWhole() {
+    void markdownRowsHaveEqualColumnCounts() {
         String page = MarkdownReport.of(report);
         assertThat(page)
                 .contains("# Benchmark of 2026-01-02\n", "bench --compare <rocksdb>,etcd=PATH", "| a.B.c | 70.0 |");
@@ -79,7 +79,7 @@ class ReportTest {
     }
 
     @Test
-    void thePageIsWellFormedAndNeedsNothingElse() throws Exception {
+    void htmlIsWellFormedAndSelfContained() throws Exception {
         String page = HtmlReport.of(report);
         assertThat(page).contains("&lt;rocksdb&gt;").doesNotContain("src=", "href=", "url(");
         // Apart from two tags that HTML never closes, it is XML.
@@ -92,7 +92,7 @@ class ReportTest {
     }
 
     @Test
-    void severalRunsShareATableForEachFigure() {
+    void combinesRunsInOneTablePerMetric() {
         Map<String, Report> runs = new LinkedHashMap<>();
         runs.put("few clients", report);
         runs.put("many clients", report);
@@ -105,7 +105,7 @@ class ReportTest {
     }
 
     @Test
-    void thePictureHasEachRatioOnItsAxisAndComesFirst() {
+    void ratioPlotMatchesAxesAndComesFirst() {
         Report run = with(Map.of(), List.of(Samples.row(1, "rocksdb", 2000, 10.0), Samples.row(1, "etcd", 1000, 40.0)));
         String picture = Overview.picture(Map.of("few clients", run)).orElseThrow();
         List<String> ofCpu = all("<text x=\"([\\d.]+)\"[^>]*>0.25<", picture);
@@ -124,7 +124,7 @@ class ReportTest {
     }
 
     @Test
-    void twoRunsDifferWhereTheirRoundsLieApart() {
+    void runsDifferOnlyIfRangesDoNotOverlap() {
         Report before = Samples.report();
         List<PhaseRow> slower = List.of(
                 Samples.row(1, "rocksdb", 2500, 13.0),

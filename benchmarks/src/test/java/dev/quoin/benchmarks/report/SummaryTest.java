@@ -10,7 +10,7 @@ class SummaryTest {
     private final Summary summary = new Summary(Samples.report());
 
     @Test
-    void theMedianOfOddAndEvenNumbers() {
+    void computesMedianOfOddAndEvenCounts() {
         assertThat(Median.of(List.of(9.0, 1.0, 5.0))).isEqualTo(new Median(5, 1, 9));
         assertThat(Median.of(List.of(4.0, 1.0, 2.0, 100.0))).isEqualTo(new Median(3, 1, 100));
         assertThat(Median.of(List.of(7.0))).isEqualTo(new Median(7, 7, 7));
@@ -18,7 +18,7 @@ class SummaryTest {
     }
 
     @Test
-    void roundsAreTakenTogether() {
+    void aggregatesRounds() {
         assertThat(summary.titles()).containsExactly("put, warm");
         assertThat(summary.median("put, warm", "rocksdb", Metric.RATE)).contains(new Median(2500, 2000, 3000));
     }
@@ -31,7 +31,7 @@ class SummaryTest {
     }
 
     @Test
-    void whatCouldNotBeMeasuredHasNoFigure() {
+    void unmeasuredMetricHasNoMedian() {
         Report report = Samples.report();
         Summary unknown = new Summary(new Report(
                 Report.FORMAT,

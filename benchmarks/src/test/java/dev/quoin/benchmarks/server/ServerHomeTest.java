@@ -12,9 +12,9 @@ class ServerHomeTest {
     @TempDir
     Path folder;
 
-    /** Servers do not run where the bench does. */
+    /** Servers have a different working directory than the benchmark. */
     @Test
-    void aRelativeFolderIsTheSameForServers() throws IOException {
+    void passesAbsoluteDirectoryToServers() throws IOException {
         Path relative = Path.of("").toAbsolutePath().relativize(folder.toAbsolutePath());
         ServerSpec spec = new ServerSpec("any", Path.of("/bin/cat"), List.of(), false);
         try (ServerHome home = new ServerHome(spec, relative, 1)) {

@@ -8,11 +8,11 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Packages of one part depend on each other in one direction only, so that each can be read after those below it. */
+/** Checks that the packages of each module have no dependency cycles, so that they can be read bottom-up. */
 class CirclesTest {
     @ParameterizedTest
     @EnumSource
-    void packagesAreFreeOfCircles(Part part) {
+    void packagesHaveNoCycles(Part part) {
         slices().assignedFrom(new PackagesOf(part))
                 .should()
                 .beFreeOfCycles()

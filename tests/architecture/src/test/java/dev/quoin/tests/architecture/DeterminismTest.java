@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a simulator must be able to put in place of the real thing is never taken from the JDK directly. */
+/** Checks that simulated code never obtains time, randomness, threads or files directly from the JDK. */
 class DeterminismTest {
     private static final String ALGORITHM = "dev.quoin.consensus.raft.algorithm..";
 
@@ -61,8 +61,8 @@ class DeterminismTest {
             "java.util.concurrent.ThreadPoolExecutor");
 
     /**
-     * Its tools work on files of etcd that an operator names. No simulator runs these. A member takes its files from
-     * its host.
+     * The exempt package. Its offline tools work on etcd files that an operator names and never run in a simulator. A
+     * member accesses files through its host.
      */
     private static final String OFFLINE_ROOM = "dev.quoin.core.backup..";
 
@@ -72,7 +72,7 @@ class DeterminismTest {
 
     @ParameterizedTest
     @MethodSource("deterministicParts")
-    void takesTimeThreadsChanceAndFilesFromItsHost(Part part) {
+    void getsTimeThreadsRandomnessAndFilesFromHost(Part part) {
         var inPart = noClasses().that().resideInAPackage(part.packages());
         House.check(inPart.should().accessTargetWhere(oneOf("read a clock", CLOCKS)));
         House.check(inPart.should().accessTargetWhere(oneOf("draw from chance", CHANCE)));

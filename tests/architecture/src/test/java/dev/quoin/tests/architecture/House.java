@@ -5,7 +5,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** All compiled classes of the house, read once. */
+/** All compiled production classes, imported once. */
 final class House {
     static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -17,7 +17,7 @@ final class House {
         return CLASSES.stream().filter(type -> part.owns(type.getPackageName())).count();
     }
 
-    /** Checks a rule, which must find something to check. */
+    /** Checks a rule, and fails if the rule matches no classes. */
     static void check(ArchRule rule) {
         rule.allowEmptyShould(false).check(CLASSES);
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the module descriptors promise, read from the compiled descriptors on the class path. */
+/** Checks the compiled module descriptors on the class path. */
 class ModuleDescriptorsTest {
     private static final Map<String, ModuleDescriptor> MODULES = readModules();
 
@@ -34,7 +34,7 @@ class ModuleDescriptorsTest {
 
     @ParameterizedTest
     @EnumSource
-    void requiresOnlyWhomItMayKnow(Part part) {
+    void requiresOnlyAllowedModules(Part part) {
         assertThat(MODULES.get(part.module()).requires())
                 .extracting(ModuleDescriptor.Requires::name)
                 .filteredOn(name -> name.startsWith("dev.quoin."))
@@ -57,7 +57,7 @@ class ModuleDescriptorsTest {
         assertThat(plugin.provides()).as("services of %s", part.module()).isNotEmpty();
     }
 
-    /** A program that runs a node inside itself has them on its class path, where descriptors do not count. */
+    /** An application that embeds a member has the plugins on its class path, where module descriptors are ignored. */
     @ParameterizedTest
     @MethodSource("plugins")
     void pluginsAreFoundOnAClassPathToo(Part part) throws ClassNotFoundException {
@@ -69,7 +69,7 @@ class ModuleDescriptorsTest {
     }
 
     @Test
-    void theContractsRequireNothingButTheJdk() {
+    void apiModuleRequiresOnlyJdk() {
         assertThat(MODULES.get(Part.API.module()).requires())
                 .extracting(ModuleDescriptor.Requires::name)
                 .allSatisfy(name -> assertThat(name).matches("java\\.[a-z.]+|org\\.jspecify"));
@@ -96,7 +96,7 @@ class ModuleDescriptorsTest {
                 .collect(Collectors.toMap(ModuleDescriptor::name, Function.identity()));
     }
 
-    /** A jar of the house, or, when the reactor has not packaged it yet, its folder of classes. */
+    /** Returns true for a Quoin jar, or for the class directory of a module that Maven has not packaged yet. */
     private static boolean isOurs(Path entry) {
         String name = entry.getFileName().toString();
         return name.startsWith("quoin-") || name.equals("classes");

@@ -7,11 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The parts of the house: package root, the least number of classes expected there, and whom each may know.
+ * Quoin's modules, each with its root package, minimum class count and allowed dependencies.
  *
- * <p>A rule over no classes always passes. So each part has a minimum, close below what is there and raised as code
- * arrives; a rule that finds nothing to check fails. {@code -Dquoin.architecture.counts=true} prints the counts of
- * today.
+ * <p>A rule that matches no classes would always pass. Each module therefore has a minimum just below its actual class
+ * count; raise it as code is added. {@code -Dquoin.architecture.counts=true} prints the current counts.
  */
 enum Part {
     API("dev.quoin.api", 110),
@@ -45,7 +44,7 @@ enum Part {
     EMBEDDED("dev.quoin.embedded", 27, API, PROTOCOL, SERVER),
     JUNIT("dev.quoin.junit", 12, API, TESTKIT, EMBEDDED);
 
-    /** Parts that are found by ServiceLoader: they provide, and export nothing. */
+    /** The modules that ServiceLoader finds. They provide services and export nothing. */
     static final Set<Part> PLUGINS = EnumSet.of(
             CONSENSUS_RAFT,
             CONSENSUS_SHARED_LOG,
@@ -64,7 +63,9 @@ enum Part {
             TRACE_OTEL,
             CONSOLE);
 
-    /** Parts that a simulator runs in virtual time: they take time, threads, randomness and files from their host. */
+    /**
+     * The modules that a simulator runs in virtual time. They get time, threads, randomness and files from their host.
+     */
     static final Set<Part> DETERMINISTIC = EnumSet.of(CORE, CONSENSUS_RAFT, CONSENSUS_SHARED_LOG);
 
     /** The root package. */
@@ -72,7 +73,7 @@ enum Part {
 
     final int minimumClasses;
 
-    @SuppressWarnings("ImmutableEnumChecker") // never written, never handed out
+    @SuppressWarnings("ImmutableEnumChecker") // never modified or exposed
     private final Part[] known;
 
     Part(String root, int minimumClasses, Part... known) {
@@ -93,7 +94,10 @@ enum Part {
                 .findFirst();
     }
 
-    /** Returns the name of the Java module. The server's name differs from its package, and was released. */
+    /**
+     * Returns the Java module name. The server's module name differs from its package and must stay, because it was
+     * released.
+     */
     String module() {
         return this == SERVER ? "dev.quoin.distribution" : root;
     }
@@ -106,7 +110,7 @@ enum Part {
         return other == this || Arrays.asList(known).contains(other);
     }
 
-    /** The root and all below it, in ArchUnit's notation. */
+    /** Returns the root package and its subpackages, in ArchUnit's notation. */
     String packages() {
         return root + "..";
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WhoKnowsWhomTest {
     @ParameterizedTest
     @EnumSource
-    void hasAtLeastTheClassesThatTheRulesCountOn(Part part) {
+    void hasMinimumClassCount(Part part) {
         long found = House.classesIn(part);
         if (Boolean.getBoolean("quoin.architecture.counts")) {
             System.out.printf("%s: %d classes, minimum %d%n", part, found, part.minimumClasses);
@@ -33,13 +33,13 @@ class WhoKnowsWhomTest {
 
     @ParameterizedTest
     @EnumSource
-    void knowsOnlyWhomItMay(Part part) {
+    void dependsOnlyOnAllowedModules(Part part) {
         House.check(
                 noClasses().that().resideInAPackage(part.packages()).should().dependOnClassesThat(areBeyond(part)));
     }
 
     @Test
-    void theContractsNeedNothingButTheJdk() {
+    void apiClassesDependOnlyOnJdk() {
         House.check(classes()
                 .that()
                 .resideInAPackage(Part.API.packages())

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The files of this checkout that people write. */
+/** The source files and documents of this checkout. */
 final class Checkout {
     static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
-    /** What builds, nodes and tools leave. */
+    /** Directories that builds and tools generate. */
     private static final Set<String> LEFT_OUT = Set.of("target", ".git", ".idea", ".vscode");
 
     private static final Set<String> SOURCES =
@@ -50,7 +50,7 @@ final class Checkout {
         }
     }
 
-    /** Of files that are no text, something is read all the same. */
+    /** Reads a file as ISO 8859-1, so that binary files cause no error. */
     static String text(Path file) {
         try {
             return Files.readString(file, StandardCharsets.ISO_8859_1);

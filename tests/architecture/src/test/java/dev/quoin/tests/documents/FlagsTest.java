@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every flag that a page names is one of a node, a tool or a script. */
+/** Checks that every flag mentioned in the documents exists in the server, a tool or a script. */
 class FlagsTest {
     private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--[a-z][a-z0-9-]+");
     private static final Pattern COMMENT = Pattern.compile("(?m)^ *(/?\\*|//|#(?!!)).*$");
 
-    /** Of java, curl, helm and kube-apiserver. */
+    /** Flags of java, curl, helm and kube-apiserver. */
     private static final Set<String> OF_OTHERS = Set.of(
             "--add-opens",
             "--enable-native-access",
@@ -29,14 +29,14 @@ class FlagsTest {
             "--etcd-servers",
             "--etcd-servers-overrides");
 
-    /** Pages say that they are refused, or take them as examples. */
+    /** Flags that the documents describe as rejected or use as examples. */
     private static final Set<String> OF_NOBODY =
             Set.of("--config", "--discovery", "--discovery-proxy", "--timeout", "--my-store-cache-size");
 
     private final Set<String> known = new HashSet<>(OF_OTHERS);
 
     @Test
-    void flagsThatPagesNameAreThere() throws ReflectiveOperationException {
+    void documentedFlagsExist() throws ReflectiveOperationException {
         known.addAll(OF_NOBODY);
         AllFlags.TABLE.all().stream().map(Flag::name).forEach(name -> known.add("--" + name));
         CommandTrees.all().values().forEach(this::addAll);
@@ -51,7 +51,7 @@ class FlagsTest {
                 .isEmpty();
     }
 
-    /** Their flags stand in the code with dashes. */
+    /** Returns true for production code and scripts, which spell out their flags with dashes. */
     private static boolean isOfTools(Path file) {
         String name = file.toString();
         return name.contains("/src/main/java/")

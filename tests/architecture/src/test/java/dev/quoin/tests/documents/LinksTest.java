@@ -9,12 +9,12 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Whoever follows a link or a path arrives. */
+/** Checks that links and document paths resolve. */
 class LinksTest {
     private static final Pattern PAGE = Pattern.compile("\\bdocs/[\\w./-]+\\.md\\b");
 
     @Test
-    void linksOfPagesLeadSomewhere() {
+    void documentLinksResolve() {
         List<Page> pages = Checkout.pages();
         assertThat(pages).hasSizeGreaterThan(20);
         assertThat(pages.stream()
@@ -33,7 +33,7 @@ class LinksTest {
     }
 
     @Test
-    void pagesThatCodeNamesAreThere() {
+    void documentsReferencedInCodeExist() {
         assertThat(Checkout.sources().stream()
                         .flatMap(file -> PAGE.matcher(Checkout.text(file))
                                 .results()

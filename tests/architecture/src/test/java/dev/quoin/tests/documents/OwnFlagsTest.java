@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** docs/configuration.md lists the flags that etcd does not have, with their defaults. */
+/** Checks that docs/configuration.md lists the Quoin-specific flags with their defaults. */
 class OwnFlagsTest {
     private static final String ETCDS =
             "modules/server/src/test/resources/dev/quoin/server/config/etcd-flags.tsv";
@@ -19,7 +19,7 @@ class OwnFlagsTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `--([a-z0-9-]+)` \\| (.*?) \\| ");
 
     @Test
-    void thePageListsThemWithTheirDefaults() {
+    void documentsQuoinFlagsWithDefaults() {
         Set<String> etcds = Checkout.text(Checkout.ROOT.resolve(ETCDS))
                 .lines()
                 .map(line -> line.substring(0, line.indexOf('\t')))

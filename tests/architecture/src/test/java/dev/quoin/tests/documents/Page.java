@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A page in Markdown.
+ * A Markdown document.
  *
- * @param file where it is
- * @param text all of it
+ * @param file its path
+ * @param text its content
  */
 record Page(Path file, String text) {
     private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```");
@@ -31,7 +31,7 @@ record Page(Path file, String text) {
         }
     }
 
-    /** Targets of links, but for those to other hosts. */
+    /** Returns the link targets, excluding external URLs. */
     List<String> links() {
         return LINK.matcher(withoutCode())
                 .results()
@@ -40,7 +40,7 @@ record Page(Path file, String text) {
                 .toList();
     }
 
-    /** The names of headings in links. A name that comes again has a number behind it. */
+    /** Returns the anchors of the headings. A repeated anchor gets a numeric suffix. */
     Set<String> anchors() {
         Map<String, Integer> seen = new HashMap<>();
         Set<String> anchors = new HashSet<>();

@@ -1,2 +1,2 @@
-/** Holds the documents against the sources: what a page or a comment names must be there. */
+/** Checks that the flags, files and anchors mentioned in documents and comments exist. */
 package dev.quoin.tests.documents;

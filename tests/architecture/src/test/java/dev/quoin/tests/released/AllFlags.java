@@ -23,7 +23,7 @@ import dev.quoin.transport.http.HttpTransportProvider;
 import dev.quoin.transport.v2.V2Provider;
 import java.util.List;
 
-/** All flags that a node may have, with the plugins of this repository. */
+/** All flags of a member that has every plugin in this repository. */
 public final class AllFlags {
     /** The plugins. */
     public static final List<Provider> PLUGINS = List.of(
@@ -46,7 +46,7 @@ public final class AllFlags {
             new OidcAuthProvider(),
             new OtelTracingProvider());
 
-    /** The node's flags and theirs. */
+    /** The flags of the member and its plugins. */
     public static final FlagTable TABLE = new FlagTable(NodeKeys.spec(), PLUGINS);
 
     private AllFlags() {}

@@ -21,8 +21,8 @@ final class ApiComparison {
     private ApiComparison() {}
 
     /**
-     * Returns what programs of the released version can no longer link to or be compiled against, each with japicmp's
-     * names for the changes. Methods that are compared by their generic types only have no such name.
+     * Returns the changes that break binary or source compatibility with the released version, with japicmp's names for
+     * them. Changes that affect only a method's generic types have no such name.
      */
     static List<String> breaks(Path released, Path today) {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();

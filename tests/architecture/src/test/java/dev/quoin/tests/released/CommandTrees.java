@@ -18,7 +18,7 @@ public final class CommandTrees {
                 "quoinutl", Utl.commands(null, System.out));
     }
 
-    /** It shows its commands to nobody else. */
+    /** Uses reflection, because quoinctl's command tree is not public. */
     private static Command quoinctl() throws ReflectiveOperationException {
         Method root = Class.forName("dev.quoin.ctl.Commands").getDeclaredMethod("root", String.class);
         root.setAccessible(true);

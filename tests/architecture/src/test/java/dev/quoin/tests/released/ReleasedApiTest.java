@@ -16,20 +16,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A plugin that was compiled against a released api can be linked to today's, and compiled against it. */
+/** Checks that the current API is binary and source compatible with the released API. */
 class ReleasedApiTest {
     private static final Path RELEASED = Path.of("released/api");
 
-    /** Changes that were let through: what, a colon, and why it breaks nobody. */
+    /** Accepted changes, one per line: the change, a colon, and the reason why it breaks no user. */
     private static final Path EXCEPTIONS = RELEASED.resolve("exceptions.txt");
 
     @TempDir
     private Path folder;
 
-    /** Of each module that plugins or their tests are compiled against, one class. */
+    /** Takes one class from each module that plugins or their tests compile against. */
     @ParameterizedTest
     @ValueSource(classes = {Provider.class, Bytes.class, NetOptions.class, MemoryBackendProvider.class})
-    void keepsWhatWasReleased(Class<?> member) throws IOException, URISyntaxException {
+    void staysCompatibleWithReleasedApi(Class<?> member) throws IOException, URISyntaxException {
         Path classes = Path.of(
                 member.getProtectionDomain().getCodeSource().getLocation().toURI());
         Path today = SignatureJar.write(classes, folder);

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The commands of all tools, each with its flags; a flag that takes a value ends with an equals sign. */
+/** Checks the commands and flags of all tools. In the list, a flag that takes a value ends with an equals sign. */
 class ReleasedCommandsTest {
     private static final Pattern FLAG = Pattern.compile("--[a-z][a-z-]*");
 
@@ -29,10 +29,10 @@ class ReleasedCommandsTest {
     private final Set<String> present = new HashSet<>();
 
     @Test
-    void commandsAndFlagsAreTaken() throws IOException, ReflectiveOperationException {
+    void releasedCommandsAndFlagsExist() throws IOException, ReflectiveOperationException {
         quoin();
         CommandTrees.all().forEach(this::tool);
-        // They are run from the checkout, and may be built after this module.
+        // Read these tools' sources, because they run from the checkout and may be built after this module.
         declared("quoin bench", Path.of("../../benchmarks/src/main/java"));
         declared("quoin sim", Path.of("../simulation/src/main/java"));
         ReleasedList.named("commands").requireIn(present);
@@ -47,7 +47,7 @@ class ReleasedCommandsTest {
                 });
     }
 
-    /** All commands have the flag for help, and some flags no letter. */
+    /** Records a flag. Skips the help flag, which every command has, and empty shorthands. */
     private void flag(String command, String name, String value) {
         if (!Set.of("", "-", "-h", "--help").contains(name)) {
             present.add(command + " " + name + value);

@@ -12,14 +12,14 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Everything of one kind that was released: a file with an entry to a line, sorted. Programs rely on each entry, so a
- * list may grow and not shrink.
+ * A sorted file of released names of one kind, one per line. Programs rely on each entry, so entries may be added but
+ * never removed.
  *
- * @param file where it stands
- * @param entries what stands there
+ * @param file the path of the list
+ * @param entries the lines of the file
  */
 record ReleasedList(Path file, SortedSet<String> entries) {
-    /** Adds what the product has beyond a list, to be set at a release. */
+    /** The system property that adds the product's new entries to the lists. Set it for a release. */
     private static final String ADD = "quoin.released.add";
 
     static ReleasedList named(String name) throws IOException {
@@ -27,16 +27,16 @@ record ReleasedList(Path file, SortedSet<String> entries) {
         return new ReleasedList(file, new TreeSet<>(Files.exists(file) ? Files.readAllLines(file) : List.of()));
     }
 
-    /** Fails where an entry is not among what there is. */
+    /** Fails if a released entry is missing from {@code present}. */
     void requireIn(Collection<String> present) throws IOException {
         require(present, present::contains);
     }
 
     /**
-     * Fails where an entry is not there any more.
+     * Fails if a released entry no longer exists.
      *
-     * @param present what there is, as far as the product can tell
-     * @param isThere tells of an entry whether it still is
+     * @param present the current entries, as far as the product can list them
+     * @param isThere tests whether an entry still exists
      */
     void require(Collection<String> present, Predicate<String> isThere) throws IOException {
         if (Boolean.getBoolean(ADD)) {

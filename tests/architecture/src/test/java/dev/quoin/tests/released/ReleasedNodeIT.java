@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The paths and metrics of a running node, with the plugin for the API of etcd 2. One node serves all lists. */
+/** Checks the HTTP paths and metrics of a running member with the etcd v2 API plugin. All tests share one member. */
 class ReleasedNodeIT {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int NOT_FOUND = 404;
@@ -67,7 +67,7 @@ class ReleasedNodeIT {
         }
     }
 
-    /** The port, {@code client} or {@code peer}, and the path. */
+    /** Each entry consists of a port ({@code client} or {@code peer}) and a path. */
     @Test
     void pathsAreServed() throws IOException, ReflectiveOperationException {
         assertThat(isServed("client /no-such-page")).isFalse();
@@ -75,7 +75,7 @@ class ReleasedNodeIT {
         ReleasedList.named("paths").require(gateway(), ReleasedNodeIT::isServed);
     }
 
-    /** The table that the gateway itself has, so that its new paths come into the list. */
+    /** Returns the paths in the gateway's routing table, so that new paths are added to the list. */
     private static Set<String> gateway() throws ReflectiveOperationException {
         Field methods = Class.forName("dev.quoin.transport.http.gateway.Routes").getDeclaredField("METHODS");
         methods.setAccessible(true);
@@ -83,23 +83,23 @@ class ReleasedNodeIT {
                 .keySet().stream().map(path -> "client " + path).collect(Collectors.toSet());
     }
 
-    /** A method of the API refuses to be read, which shows that it is there, and changes nothing. */
+    /** Probes a path with GET. API methods reject GET, which shows that they exist without changing any data. */
     private static boolean isServed(String path) {
         String[] words = path.split(" ");
         String port =
                 words[0].equals("peer") ? node.ports().peerUrl() : node.ports().clientUrl();
-        // The page of recordings refuses this time, and the others do not look at it.
+        // The profiling endpoint rejects a duration of 0, and the other endpoints ignore the parameter.
         return get(port + words[1] + "?seconds=0").statusCode() != NOT_FOUND;
     }
 
-    /** Each metric with its type, and each of its labels. */
+    /** The list has an entry for each metric with its type, and one for each label. */
     @Test
-    void metricsAreShown() throws IOException {
+    void releasedMetricsAreExposed() throws IOException {
         work();
         ReleasedList released = ReleasedList.named("metrics");
         Set<String> shown = new HashSet<>();
         long end = System.nanoTime() + PATIENCE.toNanos();
-        // Some show with the next tick of the node's upkeep.
+        // Some metrics appear only after the member's next maintenance tick.
         do {
             get(node.ports().clientUrl() + "/metrics").body().lines().forEach(line -> read(line, shown));
         } while (!shown.containsAll(released.entries()) && System.nanoTime() < end);

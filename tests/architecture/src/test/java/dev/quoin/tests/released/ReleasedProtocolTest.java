@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What clients send, are answered, and match. */
+/** Checks the released RPCs, messages and errors. */
 class ReleasedProtocolTest {
     /** Clients recognise an error by its code and its text. */
     @Test
@@ -38,7 +38,7 @@ class ReleasedProtocolTest {
                         .collect(Collectors.toSet()));
     }
 
-    /** Programs know fields by their numbers, JSON by their names. The log of a member holds the same messages. */
+    /** Protobuf identifies fields by number, and JSON by name. A member's log stores the same messages. */
     @Test
     void fieldsKeepNumberNameAndType() throws IOException {
         Set<String> fields = new HashSet<>();

@@ -26,19 +26,24 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The three ways to configure a node, with all plugins of this repository. */
+/**
+ * Checks the released flags, environment variables and configuration file keys, with all plugins in this repository.
+ */
 class ReleasedSettingsTest {
     private static final FlagTable TABLE = AllFlags.TABLE;
 
-    /** How a node refuses a name that it does not know, or that only a missing plugin has. */
+    /** Matches the errors for a setting that is unknown or belongs to a missing plugin. */
     private static final Pattern REFUSED = Pattern.compile("not defined|unknown key|no effect here|needs the plugin");
 
     @TempDir
     private Path folder;
 
-    /** As {@code --name}, {@code --name=} where it takes a value, and {@code --name=word} for each word of a choice. */
+    /**
+     * Entries have the form {@code --name}, {@code --name=} for a flag with a value, or {@code --name=word} for each
+     * choice.
+     */
     @Test
-    void flagsAreTaken() throws IOException {
+    void releasedFlagsAreAccepted() throws IOException {
         Set<String> present =
                 TABLE.all().stream().flatMap(ReleasedSettingsTest::forms).collect(Collectors.toSet());
         assertThat(isTaken("--no-such-flag", TABLE)).isFalse();
@@ -55,7 +60,10 @@ class ReleasedSettingsTest {
                         Stream.of(name + "="), flag.key().choices().stream().map(word -> name + "=" + word));
     }
 
-    /** Flags of former etcds stand in no table, but the command line knows what took their places. */
+    /**
+     * Returns true for a flag of an older etcd version. Such flags are not in the table, but the parser knows their
+     * replacements.
+     */
     private static boolean isOfFormerVersions(String flag) {
         return TABLE.find(flag.substring(2).replaceFirst("=.*", "")) == null && isTaken(flag, TABLE);
     }
@@ -64,7 +72,7 @@ class ReleasedSettingsTest {
         return isKnown(() -> CommandLine.parse(List.of(flag), table));
     }
 
-    /** Whether a node knows the names that it reads. That it refuses a value does not matter. */
+    /** Returns true if the member recognizes the setting names. Invalid values are ignored. */
     private static boolean isKnown(Runnable reading) {
         try {
             reading.run();
@@ -92,9 +100,9 @@ class ReleasedSettingsTest {
                 && unknown.isEmpty();
     }
 
-    /** Keys of a section stand behind its name and a point. */
+    /** A key inside a section is listed as {@code section.key}. */
     @Test
-    void keysOfFilesAreRead() throws IOException {
+    void releasedConfigFileKeysAreAccepted() throws IOException {
         Set<String> present = TABLE.all().stream()
                 .map(Flag::name)
                 .filter(name -> !name.equals("config-file"))

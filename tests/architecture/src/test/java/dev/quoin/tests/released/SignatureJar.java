@@ -28,20 +28,20 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Makes a jar of what a module exports: its classes without method bodies and without private members. A program can be
- * compiled against it as against the module itself, and not run. At a release, it makes the api that later versions are
- * held against. It runs from this file, needs nothing but the JDK, and makes the same bytes of the same classes:
+ * Creates a jar of a module's exported classes, without method bodies or private members. Programs can be compiled
+ * against the jar, but cannot run with it. At a release, this tool records the API that later versions are checked
+ * against. It runs as a single source file, needs only the JDK, and its output is reproducible:
  *
  * <pre>java SignatureJar.java FOLDER CLASSES...</pre>
  *
- * <p>{@code CLASSES} are jars of modules, or folders such as {@code modules/api/target/classes}. Each becomes
- * {@code FOLDER/<name of the module>.jar}.
+ * <p>{@code CLASSES} are module jars, or directories such as {@code modules/api/target/classes}. Each becomes
+ * {@code FOLDER/<module name>.jar}.
  */
 public final class SignatureJar {
     private static final String DESCRIPTOR = "module-info.class";
     private static final LocalDateTime NO_TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
-    /** Of constants, only those that signatures need are kept. */
+    /** Rebuilds the constant pool, so that it keeps only the constants that signatures need. */
     private static final ClassFile FORMAT = ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL);
 
     private static final ClassTransform TO_SIGNATURES = ClassTransform.dropping(SignatureJar::isHidden)
@@ -60,7 +60,7 @@ public final class SignatureJar {
         }
     }
 
-    /** Writes the jar of a module, which is given as a jar or as a folder of classes. */
+    /** Writes the signature jar for a module jar or class directory. */
     static Path write(Path classes, Path folder) throws IOException {
         if (Files.isDirectory(classes)) {
             return writeModule(classes, folder);
@@ -112,7 +112,7 @@ public final class SignatureJar {
         jar.closeEntry();
     }
 
-    /** Whether a class stands inside a method, where nobody else can name it. */
+    /** Returns true for local and anonymous classes, which other code cannot reference. */
     private static boolean isOfABody(ClassModel type) {
         return type.findAttribute(Attributes.enclosingMethod()).isPresent();
     }

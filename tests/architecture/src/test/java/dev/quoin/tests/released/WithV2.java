@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The built distribution, by links, with the plugin for the API of etcd 2 beside those that come along. */
+/** Creates a linked copy of the built distribution and adds the etcd v2 API plugin. */
 final class WithV2 {
     private static final Path V2 = Path.of("../../modules/transport-v2/target/plugin/v2");
 

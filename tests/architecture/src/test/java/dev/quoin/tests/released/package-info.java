@@ -1,5 +1,5 @@
 /**
- * Holds the product against what was released: the api of plugins, and all names and texts that programs, scripts and
- * configurations rely on. The folder {@code released} of this module has both, and may only grow.
+ * Checks backward compatibility: the plugin API, and the names and texts that programs, scripts and configurations rely
+ * on. This module's {@code released} directory records both. Entries may be added but never removed.
  */
 package dev.quoin.tests.released;

@@ -16,15 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Distributions with only some parts: each lists these alone, and etcdctl sees no difference to etcd. They are made
- * with {@code -Dquoin.assembled.sets=3}, and none by default.
+ * Checks that custom distributions list only their selected plugins and behave like etcd for etcdctl. Skipped by
+ * default; {@code -Dquoin.assembled.sets=3} tests all three.
  */
 class AssembledIT {
     private static final int SETS = Integer.getInteger("quoin.assembled.sets", 0);
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final Pattern PART = Pattern.compile("\"kind\":\"([a-z-]+)\",\"name\":\"([a-z]+)\"");
 
-    /** A plugin that no distribution holds. */
+    /** An optional plugin that is not part of the distribution. */
     private static final Path GRPC_JAVA = Path.of("../../modules/transport-grpcjava/target/plugin/grpcjava");
 
     @TempDir
@@ -56,7 +56,7 @@ class AssembledIT {
                             "transport http")));
 
     @Test
-    void eachListsItsPartsAndAnswersAsEtcdDoes() throws IOException {
+    void customDistributionsListTheirPluginsAndMatchEtcd() throws IOException {
         assumeTrue(SETS > 0, "not asked for by -Dquoin.assembled.sets");
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         assumeTrue(ServerProgram.underTest().isQuoin(), "only Quoin can be assembled");
@@ -84,7 +84,7 @@ class AssembledIT {
         return new ServerProgram(ServerProgram.Kind.QUOIN, home.resolve("bin/quoin"));
     }
 
-    /** What it brings, without what is built in. */
+    /** Returns the distribution's plugins, excluding the built-in ones. */
     private static List<String> parts(ServerProgram program) {
         String listed = new Command(List.of(program.executable().toString(), "plugins", "--json"))
                 .run("", PATIENCE)

@@ -17,10 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Users, roles, permissions and denials as an unmodified etcdctl sees them, against etcd and against the server under
- * test.
- */
+/** Compares users, roles, permissions and denials on etcd and the server under test, using an unmodified etcdctl. */
 class AuthCompatIT {
     @TempDir
     Path folder;
@@ -31,9 +28,9 @@ class AuthCompatIT {
         compare(Peer.findOfServedVersion().orElseThrow(), "auth.script");
     }
 
-    /** Earlier versions let nobody in particular do more. */
+    /** Requires the newest etcd, because older versions allow anonymous clients more. */
     @Test
-    void nobodyInParticularIsAnsweredAsByTheNewestEtcd() throws IOException {
+    void anonymousAccessMatchesNewestEtcd() throws IOException {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
         compare(Peer.findOfServedVersion().orElseThrow(), "auth-nobody.script");
     }

@@ -14,13 +14,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What etcdctl prints, command by command, at etcd and at other servers on the same ports. */
+/** Compares etcdctl's output for each command against etcd and against another server on the same ports. */
 final class EtcdctlComparison {
     private static final Script SCRIPT = Script.beside(EtcdctlCompatIT.class, "etcdctl.script");
 
     private static final Ports PORTS = Ports.free();
 
-    /** Etcd's answers, asked for once in a run of tests. */
+    /** The output against etcd, recorded once per test run. */
     private static List<Observation> expected = List.of();
 
     private final Peer peer = Peer.require();
@@ -37,7 +37,7 @@ final class EtcdctlComparison {
         }
     }
 
-    /** Asks another server, which must answer alike. */
+    /** Runs the script against a server and requires the same output as with etcd. */
     void requireSame(ServerProgram program, String name) throws IOException {
         List<Observation> actual = run(program, name);
         Comparison.save(actual, Path.of("target/etcdctl/" + name + ".txt"));

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The same commands of an unmodified etcdctl, in the same order, against etcd and against the server under test, one
- * after the other on the same ports. What they print and how they end must be the same, down to cluster and member ids.
+ * Runs the same etcdctl commands against etcd and then against the server under test, on the same ports. Output and
+ * exit codes must match, including cluster and member IDs.
  */
 class EtcdctlCompatIT {
 

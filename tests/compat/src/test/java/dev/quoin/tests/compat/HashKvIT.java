@@ -27,7 +27,9 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same history has the same hash here and there: at ten revisions, before and after each of two compactions. */
+/**
+ * Checks that the same history has the same hash on etcd and Quoin, at 10 revisions before and after each compaction.
+ */
 class HashKvIT {
     private static final long SEED = 20_26;
     private static final int REQUESTS = 400;
@@ -122,7 +124,7 @@ class HashKvIT {
                 .build();
     }
 
-    /** One nested transaction sets a key, the next deletes another one: several changes in one revision. */
+    /** Returns a transaction with several changes in one revision: a nested put, a nested delete and another put. */
     private static TxnRequest txn(SplittableRandom random) {
         PutRequest put = put(random, 0);
         int deleted = KEYS + 5 + random.nextInt(5);

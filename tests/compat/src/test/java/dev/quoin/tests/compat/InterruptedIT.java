@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * SIGINT right after the start of a command, before it has reached the cluster. A connection is held up until the
- * signal is sent; what comes then is what etcdctl does, which is at the lock by that time.
+ * Tests SIGINT after a command has started but before it reaches the cluster. A proxy holds the connection until the
+ * signal is sent. The command must then behave like etcdctl, which has already requested the lock by that time.
  */
 class InterruptedIT {
     private static final int PATIENCE_SECONDS = 60;
@@ -68,7 +68,7 @@ class InterruptedIT {
         return command.start();
     }
 
-    /** Interrupts the command as soon as it connects, and answers with its connection. */
+    /** Interrupts the command as soon as it connects, and returns its connection. */
     private Socket interrupted(Process process) throws IOException, InterruptedException {
         Socket connection = gate.accept();
         sockets.add(connection);
@@ -91,7 +91,7 @@ class InterruptedIT {
             try {
                 from.getInputStream().transferTo(to.getOutputStream());
             } catch (IOException e) {
-                // One of the two has gone.
+                // One side closed the connection.
             }
         });
     }
@@ -111,7 +111,7 @@ class InterruptedIT {
     }
 
     @Test
-    void whoGetsTheLockOrLeadsGivesItBack() throws Exception {
+    void interruptReleasesAcquiredLockOrLeadership() throws Exception {
         try (Node node = NodeSpec.of(ServerProgram.underTest(), folder).start()) {
             for (List<String> words : List.of(List.of("lock", "door"), List.of("elect", "door", "me"))) {
                 Process process = start("1m", words.toArray(String[]::new));
@@ -122,7 +122,7 @@ class InterruptedIT {
     }
 
     @Test
-    void whoWouldHaveToWaitIsTold() throws Exception {
+    void interruptCancelsWaitForLockOrLeadership() throws Exception {
         try (Node node = NodeSpec.of(ServerProgram.underTest(), folder).start();
                 ApiClient client = node.client()) {
             PutRequest before = PutRequest.newBuilder()
@@ -137,9 +137,9 @@ class InterruptedIT {
         }
     }
 
-    /** As etcdctl, which has not taken the signal over by then. */
+    /** Matches etcdctl, which has not installed its signal handler at that point. */
     @Test
-    void withoutAnAnswerTheSignalEndsIt() throws Exception {
+    void interruptTerminatesCommandIfServerDoesNotRespond() throws Exception {
         Process process = start("100ms", "lock", "door");
         interrupted(process);
         assertThat(ending(process)).isEqualTo("130 ");

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** jetcd, the etcd client for Java, as it comes from Maven Central, does with a node what its users do with etcd. */
+/** Tests common operations with the unmodified jetcd client from Maven Central. */
 class JetcdIT {
 
     @TempDir
@@ -67,7 +67,7 @@ class JetcdIT {
     }
 
     @Test
-    void getsWhatItPut() {
+    void putsAndGetsKeys() {
         KV kv = client.getKVClient();
         long revision = await(kv.put(bytes("kv/a"), bytes("1"))).getHeader().getRevision();
         KeyValue previous = await(kv.put(
@@ -130,7 +130,7 @@ class JetcdIT {
     }
 
     @Test
-    void watchesThePastAndThePresent() throws InterruptedException {
+    void watchesHistoricalAndNewEvents() throws InterruptedException {
         KV kv = client.getKVClient();
         long first = await(kv.put(bytes("watch/a"), bytes("1"))).getHeader().getRevision();
         BlockingQueue<String> events = new LinkedBlockingQueue<>();
@@ -177,7 +177,7 @@ class JetcdIT {
     }
 
     @Test
-    void learnsWhatWentWrong() {
+    void receivesEtcdErrorMessages() {
         KV kv = client.getKVClient();
         GetOption future = GetOption.builder().withRevision(1_000_000_000).build();
         assertThatThrownBy(() -> await(kv.get(bytes("kv/a"), future)))
@@ -195,12 +195,12 @@ class JetcdIT {
 
         @Override
         public void onError(Throwable error) {
-            // The test sees that nothing comes.
+            // The test fails when no response arrives.
         }
 
         @Override
         public void onCompleted() {
-            // The test has closed it.
+            // The test closed the stream.
         }
     }
 

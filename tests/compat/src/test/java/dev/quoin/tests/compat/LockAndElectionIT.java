@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The services for locks and elections do what those of an etcd do: the same assertions hold for both. */
+/** Runs the same assertions against the lock and election services of Quoin and etcd. */
 class LockAndElectionIT {
     private static final int LOOKS = 200;
     private static final long LOOK_MILLIS = 50;
@@ -49,7 +49,7 @@ class LockAndElectionIT {
 
     @ParameterizedTest
     @MethodSource("servers")
-    void aLockIsHeldByOneAtATimeInTheOrderOfAsking(ServerProgram server) {
+    void lockIsExclusiveAndGrantedInRequestOrder(ServerProgram server) {
         try (Node node = NodeSpec.of(server, folder).start();
                 ApiClient client = node.client()) {
             grant(client, 0x11, 0x12, 0x13);
@@ -58,14 +58,14 @@ class LockAndElectionIT {
             try (ApiStream second = begin(client, EtcdMethods.LOCK_LOCK, lock(0x12));
                     ApiStream third = begin(client, EtcdMethods.LOCK_LOCK, lock(0x13))) {
                 awaitKeys(client, "door/", 3);
-                // The second gives up: its key goes, and the third moves up.
+                // When the second client cancels, its key is deleted and the third client is next.
                 second.close();
                 awaitKeys(client, "door/", 2);
                 client.call(EtcdMethods.LOCK_UNLOCK, unlock(first.getKey()), Message.class);
                 assertThat(third.next(LockResponse.class).getKey().toStringUtf8())
                         .isEqualTo("door/13");
             }
-            // Who holds it may ask again.
+            // The holder can lock again.
             assertThat(client.call(EtcdMethods.LOCK_LOCK, lock(0x13), LockResponse.class)
                             .getKey()
                             .toStringUtf8())
@@ -87,7 +87,7 @@ class LockAndElectionIT {
 
     @ParameterizedTest
     @MethodSource("servers")
-    void anElectionHasOneLeaderWhomAllCanObserve(ServerProgram server) {
+    void electionHasOneObservableLeader(ServerProgram server) {
         try (Node node = NodeSpec.of(server, folder).start();
                 ApiClient client = node.client()) {
             grant(client, 0x21, 0x22);
@@ -151,7 +151,7 @@ class LockAndElectionIT {
         }
     }
 
-    /** Looks until there are so many keys below a prefix. */
+    /** Polls until the prefix has {@code count} keys. */
     private static void awaitKeys(ApiClient client, String prefix, long count) {
         RangeRequest keys = RangeRequest.newBuilder()
                 .setKey(text(prefix))

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients may say much about themselves in a call's metadata, as long tokens and traces do; not without end. */
+/** Checks that large call metadata, such as long tokens and traces, is accepted up to a limit. */
 class MetadataIT {
 
     private static final Metadata.Key<String> KEY = Metadata.Key.of("long", Metadata.ASCII_STRING_MARSHALLER);
@@ -27,7 +27,7 @@ class MetadataIT {
     Path folder;
 
     @Test
-    void muchMetadataIsTakenAndTooMuchIsNot() {
+    void acceptsLargeMetadataUpToLimit() {
         try (Node node = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"))
                         .start();
                 ApiClient client = node.client()) {

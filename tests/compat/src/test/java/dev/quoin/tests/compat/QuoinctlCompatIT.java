@@ -27,9 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The same command lines for etcd's own etcdctl and for quoinctl under that name, each against a fresh node of the same
- * program. What they print, in every format, and how they end must be the same. Help texts and the client's own log
- * lines are left out.
+ * Runs the same commands with etcd's etcdctl and with quoinctl invoked as etcdctl, each against a fresh member. Output
+ * in every format and exit codes must match. Help texts and client log lines are ignored.
  */
 class QuoinctlCompatIT {
 
@@ -82,7 +81,7 @@ class QuoinctlCompatIT {
         }
     }
 
-    /** Leaves out what is worded freely: log lines of the client, complaints of stty, and the usage after an error. */
+    /** Removes output that may differ: client log lines, stty errors, and the usage text after an error. */
     private static Observation withoutWords(Observation seen) {
         List<String> lines = new ArrayList<>();
         boolean usage = false;
@@ -97,7 +96,7 @@ class QuoinctlCompatIT {
         return new Observation(seen.title(), members ? withoutOrder(lines) : lines);
     }
 
-    /** Members come in the order of their ids, and those of added members depend on the clock. */
+    /** Sorts the output, because members are listed by ID and the IDs of added members depend on the clock. */
     private static List<String> withoutOrder(List<String> lines) {
         return lines.stream()
                 .map(line -> Stream.of(line.split("[\\[\\]{},\"]+")).sorted().collect(Collectors.joining(" ")))
@@ -105,9 +104,9 @@ class QuoinctlCompatIT {
                 .toList();
     }
 
-    /** Nobody listens; somebody listens and says nothing; somebody speaks without TLS to one who wants it. */
+    /** Covers a closed port, a listener that never responds, and a TLS client connecting to a plaintext server. */
     @Test
-    void endpointsThatDoNotAnswer() throws IOException {
+    void unreachableEndpointErrorsMatchEtcdctl() throws IOException {
         Ports ports = Ports.free();
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
                 Node node = Servers.spec(peer.server(), Ports.free(), folder.resolve("clear"))
@@ -159,7 +158,7 @@ class QuoinctlCompatIT {
     }
 
     @Test
-    void aSnapshotIsWholeAndPrivate() throws IOException {
+    void savedSnapshotIsCompleteAndOwnerOnly() throws IOException {
         try (Node node = Servers.spec(peer.server(), Ports.free(), folder.resolve("saved"))
                 .start()) {
             Path theirs = folder.resolve("theirs.db");

@@ -5,12 +5,14 @@ import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 
-/** Nodes that differ in nothing but the program. */
+/** Creates member configurations that differ only in the server program. */
 public final class Servers {
 
     private Servers() {}
 
-    /** A node that reports the progress of watches every second. etcd 3.5 knows the setting by its older name. */
+    /**
+     * Returns a member that sends watch progress notifications every second. etcd 3.5 uses the setting's older name.
+     */
     public static NodeSpec spec(ServerProgram program, Ports ports, Path dataDir) {
         NodeSpec spec = NodeSpec.on(ports, program, dataDir);
         if (!program.isQuoin()) {

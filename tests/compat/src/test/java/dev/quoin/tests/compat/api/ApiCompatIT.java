@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The same messages, in the same order, to the newest etcd there is and to the server under test. Every field of every
- * answer must be the same, but for versions, sizes, positions in the log and the seconds left of a lease.
+ * Sends the same requests in the same order to the newest available etcd and to the server under test. Every response
+ * field must match, except versions, sizes, log indexes and remaining lease TTLs.
  */
 class ApiCompatIT {
 

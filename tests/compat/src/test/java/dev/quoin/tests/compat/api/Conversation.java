@@ -14,7 +14,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks a server and writes down question and answer. */
+/** Sends requests to a server and records each request with its response. */
 final class Conversation {
 
     private final ApiClient client;
@@ -33,7 +33,7 @@ final class Conversation {
         return List.copyOf(observations);
     }
 
-    /** Asks and answers with the response, or with an empty one if it was an error. */
+    /** Sends a request and returns the response, or an empty response on error. */
     Message ask(EtcdMethods method, Message request) {
         String title = method.path().replaceFirst(".*/", "") + " " + Texts.of(request);
         try {
@@ -51,8 +51,8 @@ final class Conversation {
     }
 
     /**
-     * Streams a range. How it is cut into pieces is the server's affair; that only the last one has a header and a
-     * count is not.
+     * Streams a range. The server may choose any chunk boundaries, but only the last chunk may have a header and a
+     * count.
      */
     void askRangeStream(RangeRequest request) {
         String title = "RangeStream " + Texts.of(request);
@@ -72,7 +72,7 @@ final class Conversation {
         }
     }
 
-    /** Puts a key, as something that happens, not as a question. */
+    /** Puts a key as test setup, without recording the response. */
     long put(String key, String value) {
         return client.call(
                         EtcdMethods.KV_PUT,
@@ -90,7 +90,7 @@ final class Conversation {
         return new WatchTalk(this, client.open(EtcdMethods.WATCH));
     }
 
-    /** Sends keep-alives on one stream, one after the other, and notes each answer. */
+    /** Sends keep-alives sequentially on one stream and records each response. */
     void keepAlive(long... leases) {
         try (var stream = client.open(EtcdMethods.LEASE_KEEP_ALIVE)) {
             for (long lease : leases) {

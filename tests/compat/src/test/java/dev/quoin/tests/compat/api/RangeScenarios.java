@@ -45,7 +45,7 @@ final class RangeScenarios {
         talk.ask(KV_DELETE_RANGE, DeleteRangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO));
     }
 
-    /** Five keys: created and modified at five and seven revisions. */
+    /** Creates five keys in seven revisions, and returns the first revision. */
     private static long fill(Conversation talk, String prefix) {
         long first = talk.put(prefix + "a", "3");
         talk.put(prefix + "b", "2");
@@ -132,7 +132,7 @@ final class RangeScenarios {
                         .setKeysOnly(true));
     }
 
-    /** etcd 3.5 dies of it. */
+    /** These requests crash etcd 3.5. */
     private static void unknownOrders(Conversation talk) {
         talk.put("order/a", "1");
         talk.ask(KV_RANGE, prefix("order/").setSortTargetValue(99).setSortOrder(SortOrder.ASCEND));

@@ -3,11 +3,11 @@ package dev.quoin.tests.compat.api;
 import java.util.function.Consumer;
 
 /**
- * A conversation with a server, always the same.
+ * A fixed sequence of requests.
  *
- * @param name what it is about
- * @param since the first minor version of etcd 3 that can answer all of it
- * @param talk the conversation
+ * @param name the topic
+ * @param since the oldest minor version of etcd 3 that supports all of the requests
+ * @param talk sends the requests
  */
 record Scenario(String name, int since, Consumer<Conversation> talk) {
 

@@ -18,7 +18,7 @@ import dev.quoin.protocol.rpc.MemberListRequest;
 import dev.quoin.protocol.rpc.StatusRequest;
 import java.util.List;
 
-/** Leases, and the server itself. */
+/** Scenarios for leases, membership and maintenance. */
 final class ServerScenarios {
 
     private ServerScenarios() {}
@@ -128,7 +128,7 @@ final class ServerScenarios {
         talk.ask(KV_PUT, put("alarmed", "1"));
     }
 
-    /** etcd 3.5 words them differently. */
+    /** The alarm text differs in etcd 3.5. */
     private static void alarmsInStatus(Conversation talk) {
         AlarmRequest.Builder space =
                 AlarmRequest.newBuilder().setAlarm(AlarmType.NOSPACE).setMemberID(43);
@@ -137,7 +137,7 @@ final class ServerScenarios {
         talk.ask(MAINTENANCE_ALARM, space.setAction(AlarmRequest.AlarmAction.DEACTIVATE));
     }
 
-    /** Of a newer client. They are kept and listed, by their number. */
+    /** A newer client may send unknown alarm types. They are stored and listed by number. */
     private static void unknownAlarms(Conversation talk) {
         AlarmRequest.Builder unknown =
                 AlarmRequest.newBuilder().setAlarmValue(9).setMemberID(44);

@@ -6,7 +6,7 @@ import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import dev.quoin.protocol.rpc.StatusResponse;
 import java.util.regex.Pattern;
 
-/** Messages as text, one line each, without what differs between two servers in any case. */
+/** Formats messages as single lines, without the values that always differ between servers. */
 public final class Texts {
 
     private static final Pattern LONG_LETTERS = Pattern.compile("([a-z])\\1{60,}");
@@ -21,7 +21,7 @@ public final class Texts {
     private static Message normal(Message message) {
         return switch (message) {
             case StatusResponse status -> normal(status);
-            // a second may pass between two questions
+            // The TTL may decrease between two requests.
             case LeaseTimeToLiveResponse lease
             when lease.getTTL() > 1 ->
                 lease.toBuilder().setTTL(lease.getGrantedTTL()).build();
@@ -30,8 +30,8 @@ public final class Texts {
     }
 
     /**
-     * Version, sizes and positions in the log become 1 where they are set; etcd's versions space out alarms
-     * differently.
+     * Replaces the version, sizes and log indexes with constants, and normalizes alarm spacing, which varies by etcd
+     * version.
      */
     private static StatusResponse normal(StatusResponse status) {
         StatusResponse.Builder normal = status.toBuilder().clearErrors();

@@ -208,7 +208,7 @@ final class TxnScenarios {
         talk.ask(KV_TXN, TxnRequest.newBuilder().addSuccess(op(failures)));
     }
 
-    /** A transaction with one condition and nothing to do: the answer says whether it holds. */
+    /** Sends a transaction with one comparison and no operations. The response shows whether the comparison holds. */
     private static void ask(Conversation talk, Compare.Builder compare) {
         talk.ask(KV_TXN, TxnRequest.newBuilder().addCompare(compare));
     }

@@ -154,7 +154,7 @@ final class WatchScenarios {
         }
     }
 
-    /** With the values that they replace, the events of the second revision are larger than a message may be. */
+    /** Including their previous values, the events of the second revision exceed the maximum message size. */
     private static void fragments(Conversation talk) {
         long first = talk.put("watch/fragment", ".") + 1;
         for (String letter : List.of("f", "g")) {

@@ -12,7 +12,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One stream of watches, and what is said on it. */
+/** A watch stream whose responses are recorded. */
 final class WatchTalk implements AutoCloseable {
 
     private final Conversation conversation;
@@ -23,26 +23,26 @@ final class WatchTalk implements AutoCloseable {
         this.stream = stream;
     }
 
-    /** Creates a watch and notes the answer. */
+    /** Creates a watch and records the response. */
     WatchTalk create(WatchCreateRequest.Builder request) {
         send(WatchRequest.newBuilder().setCreateRequest(request).build());
         return answer("create watch " + Texts.of(request.build()));
     }
 
-    /** Cancels a watch and notes the answer. */
+    /** Cancels a watch and records the response. */
     WatchTalk cancel(long id) {
         cancelUnanswered(id);
         return answer("cancel watch " + id);
     }
 
-    /** Cancels a watch that is not there, which nobody answers. */
+    /** Sends a cancel request without waiting. Servers do not respond if the watch does not exist. */
     WatchTalk cancelUnanswered(long id) {
         return send(WatchRequest.newBuilder()
                 .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(id))
                 .build());
     }
 
-    /** Asks for progress and notes the answer. */
+    /** Requests progress and records the response. */
     WatchTalk progress() {
         send(WatchRequest.newBuilder()
                 .setProgressRequest(WatchProgressRequest.getDefaultInstance())
@@ -55,7 +55,7 @@ final class WatchTalk implements AutoCloseable {
         return this;
     }
 
-    /** Notes the next response as it is. */
+    /** Records the next response. */
     WatchTalk answer(String title) {
         try {
             conversation.note(title, Texts.of(stream.next(WatchResponse.class)));
@@ -65,7 +65,7 @@ final class WatchTalk implements AutoCloseable {
         return this;
     }
 
-    /** Notes so many events of one watch, however many responses they come in. */
+    /** Records {@code count} events of one watch, regardless of how they are split into responses. */
     WatchTalk events(int count) {
         List<Event> events = new ArrayList<>();
         while (events.size() < count) {
@@ -75,7 +75,7 @@ final class WatchTalk implements AutoCloseable {
         return this;
     }
 
-    /** Notes how so many events come in fragments, all of one revision. */
+    /** Records {@code count} events of one revision and the fragment flags of their responses. */
     WatchTalk fragments(int count) {
         List<Event> events = new ArrayList<>();
         List<Boolean> more = new ArrayList<>();

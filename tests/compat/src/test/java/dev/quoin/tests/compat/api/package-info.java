@@ -1,2 +1,2 @@
-/** Conversations with a server in plain messages, for what etcdctl cannot say. */
+/** Compares servers with raw gRPC requests, covering cases that etcdctl cannot express. */
 package dev.quoin.tests.compat.api;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A program under {@code tests/clients}: how it is built in a folder of its own, and how it is run. */
+/** A test program under {@code tests/clients}, with the commands that build and run it in its own directory. */
 enum ForeignClient {
     GO(List.of("go"), List.of(List.of("go", "build", "-o", "client", ".")), List.of("./client")),
     PYTHON(
@@ -52,7 +52,7 @@ enum ForeignClient {
         return BUILDS.resolve(language());
     }
 
-    /** The first of its tools that is not on {@code PATH}. */
+    /** Returns the first required tool that is not on {@code PATH}. */
     Optional<String> missing() {
         return tools.stream()
                 .filter(tool -> Stream.of(
@@ -61,7 +61,7 @@ enum ForeignClient {
                 .findFirst();
     }
 
-    /** Builds it; what it needs comes from the registries that the machine is set up for. */
+    /** Builds the program, downloading dependencies from the package registries configured on this machine. */
     void build() {
         Path sources = Path.of("../clients", language());
         new Command(List.of("cp", "-r", sources.toAbsolutePath().normalize() + "/.", created(folder()) + "/"))

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The programs under {@code tests/clients} find what they expect. {@code -Dquoin.clients=go,python,node,rust} chooses
- * among them; to build them takes longer than to run them, and needs the registries of their languages.
+ * Runs the programs under {@code tests/clients}. Select them with {@code -Dquoin.clients=go,python,node,rust}. Building
+ * them takes longer than running them and requires each language's package registry.
  */
 class ForeignClientsIT {
 
@@ -28,7 +28,7 @@ class ForeignClientsIT {
 
     @ParameterizedTest
     @EnumSource
-    void findsWhatItExpects(ForeignClient client) {
+    void clientProgramPasses(ForeignClient client) {
         String name = client.name().toLowerCase(Locale.ROOT);
         assumeTrue(CHOSEN.contains(name), "not chosen: add " + name + " to -Dquoin.clients=");
         assumeTrue(

@@ -15,14 +15,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Everything that the protocol has, and how the source of a test that shows it looks. */
+/** Lists the protocol's RPCs and fields, each with a predicate that detects its use in test source code. */
 final class Api {
     private final List<MethodDescriptor> methods = new ApiSchema()
             .services().stream()
                     .flatMap(service -> service.getMethods().stream())
                     .toList();
 
-    /** Each RPC as {@code KV/Range}, with what is found where it is called. */
+    /** Maps each RPC, such as {@code KV/Range}, to a predicate for source code that calls it. */
     Map<String, Predicate<String>> methods() {
         Map<String, Predicate<String>> all = new LinkedHashMap<>();
         for (MethodDescriptor method : methods) {
@@ -32,7 +32,7 @@ final class Api {
         return all;
     }
 
-    /** Each field of a request as {@code RangeRequest.key}, with what is found where it is set. */
+    /** Maps each request field, such as {@code RangeRequest.key}, to a predicate for source code that sets it. */
     Map<String, Predicate<String>> requestFields() {
         Map<String, Predicate<String>> all = new LinkedHashMap<>();
         for (Descriptor message : reached(MethodDescriptor::getInputType)) {
@@ -49,8 +49,8 @@ final class Api {
     }
 
     /**
-     * Each field of an answer, with what is found where a method is called whose answer has it: answers are compared as
-     * a whole.
+     * Maps each response field to a predicate for source code that calls an RPC returning it. That suffices because
+     * tests compare whole responses.
      */
     Map<String, Predicate<String>> answerFields() {
         Map<String, Predicate<String>> all = new LinkedHashMap<>();

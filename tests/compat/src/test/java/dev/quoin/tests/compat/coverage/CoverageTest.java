@@ -30,19 +30,19 @@ class CoverageTest {
     }
 
     @Test
-    void everyFieldOfRequestsIsSet() {
+    void everyRequestFieldIsSet() {
         check(api.requestFields());
     }
 
     @Test
-    void everyFieldOfAnswersIsCompared() {
+    void everyResponseFieldIsCompared() {
         check(api.answerFields());
     }
 
     @Test
-    void everyFlagThatDoesSomethingIsGiven() throws IOException {
+    void everyEffectiveFlagIsTested() throws IOException {
         Set<String> names = new TreeSet<>(names(FIRST_WORD, ETCDS_FLAGS, "", ""));
-        // Those of plugins are used in their modules, where they have no prefix.
+        // Plugin flags are tested in their own modules, where they have no prefix.
         names.addAll(names(FIRST_CELL, "docs/configuration.md", "### The node\n", "### Ports for clients"));
         names.removeAll(names(FIRST_CELL, "docs/compatibility.md", "<!-- flags:", "<!-- end of flags -->"));
         Map<String, Predicate<String>> flags = new TreeMap<>();
@@ -64,7 +64,7 @@ class CoverageTest {
                 .isEmpty();
     }
 
-    /** What a pattern finds in a part of a file; between nothing and nothing is all of it. */
+    /** Returns the pattern's matches between two markers in a file. Empty markers select the whole file. */
     private static Set<String> names(Pattern pattern, String file, String begin, String end) throws IOException {
         String text = Files.readString(Evidence.ROOT.resolve(file));
         assertThat(text).contains(begin, end);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What the sources of all tests say. What a test uses of its package belongs to it. */
+/** The source code of all tests. Each test's text includes the helper classes that it uses from its package. */
 final class Evidence {
     static final Path ROOT = Path.of("../..");
 
@@ -43,7 +43,7 @@ final class Evidence {
             List<Path> beside = new ArrayList<>(
                     folder.stream().filter(file -> !isTest(file)).toList());
             while (beside.removeIf(file -> isUsed(file, text))) {
-                // What was taken in may use others.
+                // Repeat, because an added helper may use other helpers.
             }
             texts.add(text.toString());
         }
@@ -73,7 +73,7 @@ final class Evidence {
         }
     }
 
-    /** Whether a test's sources show something. Those that did are asked first next time, because they show most. */
+    /** Returns true if any test's source matches. Moves that test to the front, because it is likely to match again. */
     boolean shows(Predicate<String> what) {
         for (int i = 0; i < texts.size(); i++) {
             if (what.test(texts.get(i))) {

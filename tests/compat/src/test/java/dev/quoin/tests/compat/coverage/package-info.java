@@ -1,2 +1,2 @@
-/** Holds the protocol and the flags against the sources of all tests. */
+/** Checks that the tests cover every RPC, field and flag. */
 package dev.quoin.tests.compat.coverage;

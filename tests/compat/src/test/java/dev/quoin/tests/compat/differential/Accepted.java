@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One way in which the two may differ. Whatever is not in the table must be the same.
+ * An accepted difference between etcd and Quoin. Everything that is not in the table must match.
  *
- * @param steps which steps it is about
- * @param notCompared what of their answers is not compared, a regular expression; empty where the step is not taken at
- *     all, since the stores would not be the same after it
- * @param reason why
+ * @param steps the steps that it applies to
+ * @param notCompared a regular expression for the ignored part of the response; empty if the step is skipped because
+ *     the stores would diverge
+ * @param reason the justification
  */
 record Accepted(Which steps, String notCompared, String reason) {
 
@@ -22,7 +22,7 @@ record Accepted(Which steps, String notCompared, String reason) {
 
     /** Chooses steps. */
     interface Which {
-        /** @param compactions the revisions at which was compacted before */
+        /** Returns true if the step is selected. {@code compactions} holds the revisions of earlier compactions. */
         boolean includes(Step step, Set<Long> compactions);
     }
 

@@ -22,7 +22,7 @@ import dev.quoin.protocol.rpc.AuthUserListRequest;
 import dev.quoin.protocol.rpc.AuthUserRevokeRoleRequest;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 
-/** Users and roles, while nobody needs one: without a user root, which is never made, they cannot be turned on. */
+/** Generates user and role requests. Authentication stays disabled, because the root user is never created. */
 final class AuthRequests {
 
     private final Dice dice;

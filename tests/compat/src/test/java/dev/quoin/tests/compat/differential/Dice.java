@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Keys, values and numbers drawn from a seed. Keys are few, so that requests meet; some hold zero bytes, some are
- * prefixes of others.
+ * Generates keys, values and numbers from a seed. There are few keys, so that requests conflict. Some keys contain zero
+ * bytes, and some are prefixes of others.
  */
 final class Dice {
 
     private static final List<ByteString> KEYS = keys();
 
-    /** How far from the newest revision those asked for are. */
+    /** The maximum distance of a generated revision from the current revision. */
     private static final int BACK = 40;
 
     private final SplittableRandom random;
@@ -60,7 +60,7 @@ final class Dice {
         return chance(60) ? ByteString.EMPTY : KEYS.get(random.nextInt(KEYS.size()));
     }
 
-    /** The end of a range: nothing, everything from the key on, or a key, which may come before the first. */
+    /** Returns a range end: empty, unbounded, or a key that may sort before the start. */
     ByteString end() {
         return switch (random.nextInt(4)) {
             case 0 -> ByteString.EMPTY;
@@ -69,18 +69,18 @@ final class Dice {
         };
     }
 
-    /** A letter a few times over, rarely many times. Two values are often the same. */
+    /** Returns a repeated letter, usually short and occasionally long. Values are often equal. */
     ByteString value() {
         String letter = one("x", "y", "z");
         return ByteString.copyFromUtf8(letter.repeat(chance(8) ? random.nextInt(2000) : random.nextInt(4)));
     }
 
-    /** One of few leases, of which some exist. */
+    /** Returns one of a few lease IDs, which may or may not exist. */
     long lease() {
         return chance(30) ? one(-1L, Long.MAX_VALUE, Long.MIN_VALUE) : 1 + random.nextInt(8);
     }
 
-    /** A revision near the newest one, some of them in the future; rarely one that cannot be. */
+    /** Returns a revision near the current one, sometimes in the future and occasionally invalid. */
     long revision(long head) {
         return chance(25)
                 ? one(-1L, 0L, 1L, Long.MAX_VALUE, Long.MIN_VALUE)

@@ -3,13 +3,13 @@ package dev.quoin.tests.compat.differential;
 import java.util.List;
 
 /**
- * Where the two servers part.
+ * A difference between the two servers.
  *
- * @param steps what was done, the last one being the one that shows it
+ * @param steps the executed steps; the last one revealed the difference
  */
 record Difference(List<Step> steps, String expected, String actual) {
 
-    /** What it is about, so that two runs can be seen to have found the same. */
+    /** Returns the kind and method of the last step, to identify the same difference in another run. */
     String about() {
         Step last = steps.getLast();
         return last.kind() + " " + last.method();
@@ -23,7 +23,7 @@ record Difference(List<Step> steps, String expected, String actual) {
         return text + answers();
     }
 
-    /** The step that shows it. */
+    /** Returns the last step and both responses. */
     String last() {
         return "  " + steps.getLast() + "\n" + answers();
     }

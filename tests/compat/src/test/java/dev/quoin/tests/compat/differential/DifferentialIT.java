@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Random steps over the whole API, the same to the newest etcd there is and to the server under test: every answer,
- * error and event must be the same. {@code -Dquoin.differential.seeds=100} takes more seeds,
- * {@code -Dquoin.differential.first=…} begins with another one.
+ * Sends the same random steps, covering the whole API, to the newest available etcd and to the server under test. Every
+ * response, error and event must match. {@code -Dquoin.differential.seeds=100} sets the number of seeds, and
+ * {@code -Dquoin.differential.first=…} sets the first seed.
  */
 class DifferentialIT {
 
@@ -25,7 +25,7 @@ class DifferentialIT {
     private static final int STEPS = Integer.getInteger("quoin.differential.steps", 400);
     private static final int TRIES = Integer.getInteger("quoin.differential.tries", 60);
 
-    /** After so many steps the events are compared too. */
+    /** The number of steps between comparisons of the watch events. */
     private static final int SETTLE_AFTER = 50;
 
     private static final int LIMIT = Integer.getInteger("quoin.differential.failures", 3);
@@ -36,7 +36,7 @@ class DifferentialIT {
     private int pairs;
 
     @Test
-    void answersAreTheSame() throws IOException {
+    void responsesMatchEtcd() throws IOException {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
         List<String> failures = new ArrayList<>();
         for (long seed = FIRST; seed < FIRST + SEEDS && failures.size() < LIMIT; seed++) {

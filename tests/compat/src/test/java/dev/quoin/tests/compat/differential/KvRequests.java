@@ -6,7 +6,7 @@ import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 
-/** Puts, deletions, ranges and compactions. Every option, and now and then one that cannot be. */
+/** Generates puts, deletes, ranges and compactions with every option and occasional invalid values. */
 final class KvRequests {
 
     private static final int TOO_LARGE = 1_600_000;
@@ -64,8 +64,8 @@ final class KvRequests {
     }
 
     /**
-     * Of those that are the same in some other field, etcd puts either first, and it is hard to leave that out of what
-     * is in a transaction.
+     * Returns a range sorted by key, for use in transactions. With other sort targets, etcd orders ties arbitrarily,
+     * which is hard to normalize inside a transaction.
      */
     RangeRequest sortedByKey(long head) {
         return range(head).toBuilder().clearSortTarget().build();

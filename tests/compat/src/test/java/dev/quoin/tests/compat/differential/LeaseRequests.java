@@ -7,7 +7,7 @@ import dev.quoin.protocol.rpc.LeaseLeasesRequest;
 import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
 
-/** Leases. Those that live long have times far apart, since they are listed by the time that is left. */
+/** Generates lease requests. Long-lived leases have widely spaced TTLs, because leases are listed by remaining time. */
 final class LeaseRequests {
 
     private static final long ENDS_SOON = 90;
@@ -47,12 +47,14 @@ final class LeaseRequests {
         };
     }
 
-    /** A lease that ends while the step waits for it. */
+    /** Returns a step that grants a lease and waits for it to expire. */
     Step ending(long head) {
         return Step.of(Step.Kind.LEASE_ENDS, EtcdMethods.LEASE_GRANT, grant(ENDS_SOON, 1), head);
     }
 
-    /** Not so short that the lease, and its keys, would end at some time that is not the same for both. */
+    /**
+     * Returns a TTL that does not expire during the test, because the two servers would expire it at different times.
+     */
     private long ttl(long id) {
         long any = anyTtl(id);
         return any <= 0 ? BASE : any;

@@ -10,7 +10,7 @@ import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.lock.UnlockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 
-/** Locks and elections, one of each for a lease, so that nobody ever waits for another. */
+/** Generates lock and election requests. Each lease has its own lock and election, so no request ever blocks. */
 final class LockRequests {
 
     private final Dice dice;

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Takes steps away for as long as the servers still part at the same kind of step. */
+/** Removes steps as long as the servers still differ at the same kind of step. */
 final class Minimizer {
 
     private final Function<List<Step>, Optional<Difference>> replay;
     private int tries;
 
     /**
-     * Of one failure.
+     * Creates a minimizer for one failure.
      *
-     * @param replay takes steps on a fresh pair of servers
-     * @param tries how many replays there may be
+     * @param replay runs steps on a fresh pair of servers
+     * @param tries the maximum number of replays
      */
     Minimizer(Function<List<Step>, Optional<Difference>> replay, int tries) {
         this.replay = replay;
@@ -40,7 +40,7 @@ final class Minimizer {
         return smallest;
     }
 
-    /** One pass over the steps, each part taken away once; the last step stays. */
+    /** Makes one pass that tries to remove each block of {@code part} steps. The last step is always kept. */
     private Optional<Difference> smaller(Difference found, int part) {
         Difference smallest = found;
         for (int end = found.steps().size() - 1; end > 0 && tries > 0; end -= part) {

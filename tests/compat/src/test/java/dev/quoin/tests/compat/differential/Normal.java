@@ -12,12 +12,12 @@ import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.StatusResponse;
 import java.util.Comparator;
 
-/** Answers without an order that nobody promises. */
+/** Normalizes the parts of a response whose order is not guaranteed. */
 final class Normal {
 
     private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
-    /** Up to here etcd's way of sorting keeps those that are equal in order. */
+    /** The largest result for which etcd's sort is stable. */
     private static final int SORTED_STABLY = 12;
 
     private Normal() {}
@@ -55,7 +55,7 @@ final class Normal {
                 .build();
     }
 
-    /** Of a limited answer it is not even promised which of the equal ones are in it. */
+    /** Sorts the keys. With a limit it drops them, because the choice among tied keys is not guaranteed either. */
     private static Message sorted(RangeRequest request, RangeResponse range) {
         RangeResponse.Builder sorted = range.toBuilder().clearKvs();
         return request.getLimit() > 0

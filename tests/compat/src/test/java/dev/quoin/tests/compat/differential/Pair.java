@@ -20,14 +20,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
 /**
- * etcd and the server under test, which are told the same things. They advertise the same URLs, and so have the same
- * ids.
+ * An etcd member and the server under test, which receive the same requests. They advertise the same URLs and therefore
+ * have the same IDs.
  */
 final class Pair implements AutoCloseable {
 
     private static final int STREAMS = 3;
 
-    /** On these every watch is told of in order before progress is; see {@link WatchRequests}. */
+    /** The number of streams on which all events arrive before a progress response. See {@link WatchRequests}. */
     private static final int ORDERED_STREAMS = 2;
 
     /** An error begins with its code. */
@@ -36,7 +36,7 @@ final class Pair implements AutoCloseable {
     private static final long PATIENCE_NANOS = 5_000_000_000L;
     private static final long PAUSE_NANOS = 5_000_000;
 
-    /** Services that may not be there yet: a request to each that does nothing, where it is there. */
+    /** Harmless requests that probe for services which a server may not implement. */
     private static final List<EtcdMethods> LATE =
             List.of(EtcdMethods.AUTH_STATUS, EtcdMethods.LOCK_UNLOCK, EtcdMethods.MAINTENANCE_DOWNGRADE);
 
@@ -46,7 +46,7 @@ final class Pair implements AutoCloseable {
     private final Set<EtcdMethods> notServed = EnumSet.noneOf(EtcdMethods.class);
     private final Set<Long> compactions = new HashSet<>();
 
-    /** Streams on which nobody tells progress any more, and nobody is asked for it until they are opened anew. */
+    /** Streams on which etcd no longer reports progress. Progress requests are skipped until they are reopened. */
     private final Set<Integer> silent = new HashSet<>();
 
     private long compacted = -1;
@@ -78,7 +78,7 @@ final class Pair implements AutoCloseable {
         return expected.revision();
     }
 
-    /** Does a step on both. */
+    /** Runs a step on both servers. */
     Optional<Difference> run(Step planned) {
         Step step = planned.at(head());
         if (Accepted.avoids(step, compactions) || isNotServed(step.method())) {
@@ -99,7 +99,10 @@ final class Pair implements AutoCloseable {
         return difference;
     }
 
-    /** What a watch is told before it ends depends on who is faster, unless all has been told. */
+    /**
+     * Returns true if the step may end a watch. Pending events must be delivered first, or the result depends on
+     * timing.
+     */
     private static boolean endsWatches(Step step) {
         return step.method() == EtcdMethods.KV_COMPACT
                 || step.kind() == Step.Kind.WATCH && ((WatchRequest) step.request()).hasCancelRequest();
@@ -119,15 +122,15 @@ final class Pair implements AutoCloseable {
                         && (!service(method).endsWith("Maintenance") || late == method));
     }
 
-    /** Elections come with locks. */
+    /** Returns the method's service. The election and lock services count as one. */
     private static String service(EtcdMethods method) {
         String path = method.path();
         return path.substring(0, path.lastIndexOf('/')).replaceFirst("v3(lock|election)pb.*", "lock");
     }
 
     /**
-     * A watch that starts before what is compacted ends by itself, a moment later. The steps after it must not come in
-     * between.
+     * Updates the tracked state after a successful step. A watch that starts before the compacted revision is canceled
+     * asynchronously, so this waits for the cancellation before the next step.
      */
     private void follow(Step step) {
         if (step.kind() == Step.Kind.REOPEN) {
@@ -151,7 +154,7 @@ final class Pair implements AutoCloseable {
         return start != 0 && start < compacted;
     }
 
-    /** Waits until both have told the watches everything, and compares that. */
+    /** Waits until both servers have delivered all watch events, and compares the events. */
     Optional<Difference> settle() {
         for (int i = 0; i < STREAMS; i++) {
             if (i < ORDERED_STREAMS && !silent.contains(i)) {

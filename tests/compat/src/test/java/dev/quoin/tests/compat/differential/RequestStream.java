@@ -3,7 +3,7 @@ package dev.quoin.tests.compat.differential;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.CompactionRequest;
 
-/** Steps over the whole API, drawn from a seed and from how far the store has come. */
+/** Generates steps for the whole API from a seed and the store's current revision. */
 final class RequestStream {
 
     private final Dice dice;
@@ -15,7 +15,7 @@ final class RequestStream {
     private final AuthRequests auth;
     private final LockRequests locks;
 
-    /** What was compacted last, as far as it is known here; etcd begins with -1. */
+    /** The last compacted revision known to this generator. The initial value is -1, as in etcd. */
     private long compacted = -1;
 
     RequestStream(long seed) {

@@ -5,10 +5,12 @@ import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
 import java.util.List;
 
-/** The revisions in a message: those in a request move with the newest one, and an answer says which that is. */
+/**
+ * Shifts the revisions in a request relative to the current revision, and reads the current revision from a response.
+ */
 final class Revisions {
 
-    /** Further away from the newest revision, a number is meant as it is. */
+    /** Revisions further than this from the current revision are not shifted. */
     private static final long NEAR = 300;
 
     private Revisions() {}
@@ -40,7 +42,7 @@ final class Revisions {
         return revision <= 0 || Math.abs(revision - from) > NEAR ? revision : Math.max(1, revision - from + to);
     }
 
-    /** The newest revision that an answer tells of, or 0. */
+    /** Returns the revision in the response header, or 0 if there is no header. */
     static long told(Message answer) {
         FieldDescriptor header = answer.getDescriptorForType().findFieldByName("header");
         return header != null && answer.getField(header) instanceof dev.quoin.protocol.rpc.ResponseHeader told

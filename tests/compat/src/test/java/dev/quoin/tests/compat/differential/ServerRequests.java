@@ -15,10 +15,10 @@ import dev.quoin.protocol.rpc.MemberUpdateRequest;
 import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import dev.quoin.protocol.rpc.StatusRequest;
 
-/** The server itself and its cluster of one, which nothing here may change for long. */
+/** Generates maintenance and membership requests that do not permanently change the single-member cluster. */
 final class ServerRequests {
 
-    /** Of a member that nobody knows. */
+    /** The ID of a member that does not exist. */
     private static final long STRANGER = 4711;
 
     private final Dice dice;
@@ -48,7 +48,7 @@ final class ServerRequests {
                 head);
     }
 
-    /** Alarms of a stranger: one of this member itself may go by itself. */
+    /** Returns an alarm request for another member ID, because the member's own alarms may clear automatically. */
     private AlarmRequest alarm() {
         return AlarmRequest.newBuilder()
                 .setActionValue(dice.chance(10) ? 9 : dice.below(3))
@@ -101,7 +101,7 @@ final class ServerRequests {
         };
     }
 
-    /** Additions that no cluster takes. */
+    /** Returns an invalid request to add a member. */
     private Message add() {
         MemberAddRequest.Builder add = MemberAddRequest.newBuilder().setIsLearner(dice.coin());
         return dice.one(

@@ -40,7 +40,7 @@ final class Side implements AutoCloseable {
         }
     }
 
-    /** The newest revision it told of. */
+    /** Returns the highest revision that the server has reported. */
     long revision() {
         return revision;
     }
@@ -49,7 +49,7 @@ final class Side implements AutoCloseable {
         return streams.get(number);
     }
 
-    /** What the server makes of a step, as text without what differs in any case. */
+    /** Runs a step and returns the normalized result as text. */
     String run(Step step) {
         try {
             return switch (step.kind()) {
@@ -81,7 +81,7 @@ final class Side implements AutoCloseable {
         return whole.build();
     }
 
-    /** Whether it knows a method at all. */
+    /** Returns true if the server implements the method. */
     boolean serves(EtcdMethods method) {
         String answer = run(Step.call(method, method.request(), revision));
         return !answer.startsWith("UNIMPLEMENTED");
@@ -93,7 +93,7 @@ final class Side implements AutoCloseable {
         return "reopened";
     }
 
-    /** On every stream there is a watch, so that progress is always told. */
+    /** Opens a stream with one watch, so that progress requests always get a response. */
     private WatchStream open() {
         WatchStream stream = new WatchStream(client);
         stream.ask(WatchRequest.newBuilder()
@@ -110,7 +110,7 @@ final class Side implements AutoCloseable {
         }
     }
 
-    /** A lease whose id the server chooses; both choose differently, so it is gone when the step is over. */
+    /** Grants a lease with a server-chosen ID, and revokes it at once because the two servers choose different IDs. */
     private String namelessLease(LeaseGrantRequest request) {
         LeaseGrantResponse granted = client.call(EtcdMethods.LEASE_GRANT, request, LeaseGrantResponse.class);
         LeaseRevokeRequest revoke =
@@ -120,7 +120,7 @@ final class Side implements AutoCloseable {
                 + text(revoke, client.call(EtcdMethods.LEASE_REVOKE, revoke, Message.class));
     }
 
-    /** Grants a lease and waits until it has ended. */
+    /** Grants a lease and waits until it expires. */
     private String leaseEnds(LeaseGrantRequest request) {
         String granted = text(request, client.call(EtcdMethods.LEASE_GRANT, request, Message.class));
         LeaseTimeToLiveRequest ask =

@@ -5,14 +5,15 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.tests.compat.api.Texts;
 
 /**
- * One thing that is done to both servers.
+ * One action that runs on both servers.
  *
- * @param stream the stream of watches it is about
- * @param head the newest revision when it was made up; where it is done at another one, its revisions move along
+ * @param stream the index of the watch stream that it uses
+ * @param head the current revision when the step was generated; if it runs at another revision, its revisions are
+ *     shifted
  */
 record Step(Kind kind, EtcdMethods method, int stream, Message request, long head) {
 
-    /** How a step is carried out. */
+    /** The ways to execute a step. */
     enum Kind {
         CALL,
         COLLECT,
@@ -36,7 +37,7 @@ record Step(Kind kind, EtcdMethods method, int stream, Message request, long hea
         return new Step(kind, EtcdMethods.WATCH, stream, request, head);
     }
 
-    /** The same step, where the newest revision is another one. */
+    /** Returns this step with its revisions shifted to the current revision {@code now}. */
     Step at(long now) {
         return now == head ? this : new Step(kind, method, stream, Revisions.moved(request, head, now), now);
     }

@@ -4,9 +4,7 @@ import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 
-/**
- * Transactions in transactions, among them some that are too large, that write a key twice, or whose parts are empty.
- */
+/** Generates nested transactions, including some that are too large, write a key twice or have empty operations. */
 final class TxnRequests {
 
     private static final int DEPTH = 3;

@@ -5,9 +5,9 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 
 /**
- * Watches on three streams. Those that start in the future, or before what is compacted, have a stream of their own: on
- * a stream with one of the first etcd tells no progress while it waits, and on a stream that ever had one of the second
- * it never does again.
+ * Generates watch requests on three streams. Watches that start at a future or compacted revision use a separate
+ * stream. etcd reports no progress on a stream while a watch waits for a future revision, and never again after a watch
+ * has started at a compacted revision.
  */
 final class WatchRequests {
 
@@ -62,7 +62,7 @@ final class WatchRequests {
         long start = create.getStartRevision();
         int stream = start > head || start != 0 && start < compacted ? APART : dice.below(APART);
         if (stream == APART) {
-            // etcd keeps the id of a watch that a compaction has ended taken, until the client cancels it.
+            // After a compaction ends a watch, etcd reserves its ID until the client cancels it.
             create.clearWatchId();
         }
         return Step.onStream(

@@ -20,12 +20,12 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * A stream of watches on one server, and what came on it, watch by watch. How events are cut into responses is the
- * server's affair, as long as those of one revision stay together.
+ * A watch stream on one server, with the responses recorded per watch. The server may split events into responses in
+ * any way that keeps the events of one revision together.
  */
 final class WatchStream implements StreamObserver<Message>, AutoCloseable {
 
-    /** What {@link #progress} begins with where none is told. */
+    /** The prefix of the result of {@link #progress} if the server reported none. */
     static final String NO_PROGRESS = "no progress ";
 
     private static final long PATIENCE_MILLIS = 5_000;
@@ -45,7 +45,7 @@ final class WatchStream implements StreamObserver<Message>, AutoCloseable {
         requests = client.open(EtcdMethods.WATCH, this);
     }
 
-    /** Sends a request and answers with what is answered to it, if anything is. */
+    /** Sends a request and returns its response, if there is one. */
     synchronized String ask(WatchRequest request) {
         int answered = created.size();
         if (request.hasCreateRequest()) {
@@ -61,7 +61,7 @@ final class WatchStream implements StreamObserver<Message>, AutoCloseable {
         return await(() -> !alive.contains(cancel.getWatchId())) ? cancelled : "no answer";
     }
 
-    /** Asks for progress until it is told: while a watch is still behind, nobody answers. */
+    /** Repeats a progress request until it gets a response. Servers ignore the request while a watch is catching up. */
     synchronized String progress() {
         progress = 0;
         WatchRequest request = WatchRequest.newBuilder()
@@ -81,7 +81,7 @@ final class WatchStream implements StreamObserver<Message>, AutoCloseable {
         await(() -> !alive.contains(last));
     }
 
-    /** Everything that came, by watch. */
+    /** Returns everything received, by watch ID. */
     synchronized Map<Long, List<String>> log() {
         Map<Long, List<String>> copy = new TreeMap<>();
         log.forEach((watch, lines) -> copy.put(watch, List.copyOf(lines)));
@@ -110,7 +110,10 @@ final class WatchStream implements StreamObserver<Message>, AutoCloseable {
         notifyAll();
     }
 
-    /** etcd also answers who cancels a watch that a compaction has ended; that second end does not count. */
+    /**
+     * Records the end of a watch once. etcd sends a second response if the client cancels a watch that a compaction
+     * ended.
+     */
     private void ended(WatchResponse response) {
         if (alive.remove(response.getWatchId())) {
             cancelled = Texts.of(response);

@@ -1,2 +1,2 @@
-/** Random requests, the same to etcd and to the server under test, until an answer or an event differs. */
+/** Sends the same random requests to etcd and to the server under test until a response or an event differs. */
 package dev.quoin.tests.compat.differential;

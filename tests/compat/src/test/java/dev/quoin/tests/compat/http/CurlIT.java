@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The whole API and the pages by curl, on the port of gRPC: over HTTP/1.1 and HTTP/2, in clear text and TLS. */
+/**
+ * Tests the JSON gateway and the HTTP endpoints with curl on the gRPC port, over HTTP/1.1 and HTTP/2, with and without
+ * TLS.
+ */
 class CurlIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String KEY = "{\"key\":\"YQ==\"}";
@@ -33,7 +36,7 @@ class CurlIT {
 
     @ParameterizedTest
     @CsvSource({"http,--http1.1,1.1", "http,--http2-prior-knowledge,2", "https,--http1.1,1.1", "https,--http2,2"})
-    void asksForEverything(String scheme, String option, String spoken) {
+    void servesApiOverEachHttpVersion(String scheme, String option, String spoken) {
         assumeTrue(spoken.equals("1.1") || speaksHttp2(), "no curl that speaks HTTP/2");
         Ports ports = Ports.free();
         url = scheme + "://" + ports.clientEndpoint();
@@ -55,7 +58,7 @@ class CurlIT {
 
     @ParameterizedTest
     @CsvSource({"unix,http", "unixs,https"})
-    void asksByASocketInTheFileSystem(String listen, String scheme) {
+    void servesApiOverUnixSocket(String listen, String scheme) {
         Path socket = folder.resolve("socket");
         url = scheme + "://localhost";
         curl.addAll(List.of("--http1.1", "--unix-socket", socket.toString()));
@@ -121,7 +124,7 @@ class CurlIT {
         return curl.text().contains("HTTP2");
     }
 
-    /** The answer, which must have this status and come over the version of HTTP that was asked for. */
+    /** Runs curl, checks the status and the HTTP version, and returns the response. */
     private String ask(int status, String path, String... more) {
         List<String> words = words(path, more);
         words.addAll(List.of("-w", " %{http_version} %{http_code}"));

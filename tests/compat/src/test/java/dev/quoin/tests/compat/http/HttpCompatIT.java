@@ -17,15 +17,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The same requests over HTTP, in the same order, to the newest etcd there is and to the server under test. Every
- * status, every header and every byte of a body must be the same, but for ids, terms, positions, sizes and times.
+ * Sends the same HTTP requests in the same order to the newest available etcd and to the server under test. Status,
+ * headers and body must match exactly, except for IDs, terms, log indexes, sizes and times.
  */
 class HttpCompatIT {
     @TempDir
     Path folder;
 
     @Test
-    void answersAreTheSame() throws IOException {
+    void responsesMatchEtcd() throws IOException {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
         Ports ports = Ports.free();
         ServerProgram underTest = ServerProgram.underTest();

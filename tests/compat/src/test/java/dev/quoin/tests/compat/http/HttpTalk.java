@@ -16,15 +16,17 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Asks a server over HTTP, and notes the answers: status, headers and bytes, but for what differs from run to run. */
+/**
+ * Sends HTTP requests and records the status, headers and body of each response, masking values that vary between runs.
+ */
 final class HttpTalk implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** Ids, terms, positions and sizes, and the seconds left of a lease. */
+    /** Matches IDs, terms, log indexes and sizes. */
     private static final Pattern DIFFERS = Pattern.compile(
             "\"(cluster_id|member_id|raft_term|leader|raftIndex|raftTerm|raftAppliedIndex|dbSize|dbSizeInUse)\":\"[0-9]+\"");
 
-    /** Of the whole store, which holds other things than etcd's. */
+    /** Matches the hash of the whole store, which differs because Quoin's storage format is not etcd's. */
     private static final Pattern STORE_HASH = Pattern.compile("\"hash\":[0-9]+}");
 
     private static final Pattern SPACE = Pattern.compile("([\"}\\]0-9el][,:]) (?=[\"{\\[0-9tf-])");
@@ -46,12 +48,12 @@ final class HttpTalk implements AutoCloseable {
         return seen;
     }
 
-    /** A call of the gateway. */
+    /** Calls a gateway method. */
     void call(String path, String json) {
         note("POST /v3/" + path + " " + json, request("/v3/" + path, "POST", json));
     }
 
-    /** A call whose messages about bad JSON are each program's own: status and code are compared. */
+    /** Sends invalid JSON. Only the status and the error code are compared, because the messages differ by server. */
     void badJson(String path, String json) {
         List<String> lines = new ArrayList<>(request("/v3/" + path, "POST", json));
         lines.replaceAll(line -> line.replaceAll("\"message\":\".*\"", "\"message\":..."));
@@ -96,7 +98,7 @@ final class HttpTalk implements AutoCloseable {
         return lines;
     }
 
-    /** A stream that goes on: its first lines, after which it is cut. */
+    /** Records the first {@code count} lines of a streaming response, then closes it. */
     void stream(String path, String json, int count) {
         List<String> lines = new ArrayList<>();
         try {
@@ -126,8 +128,8 @@ final class HttpTalk implements AutoCloseable {
     }
 
     /**
-     * Go's library for JSON puts spaces behind commas and colons in some builds and not in others, so that nobody
-     * relies on them.
+     * Removes the spaces that Go's JSON library adds after commas and colons in some builds to keep clients from
+     * relying on its format.
      */
     private static String compact(String json) {
         return json.startsWith("{") ? SPACE.matcher(json).replaceAll("$1") : json;

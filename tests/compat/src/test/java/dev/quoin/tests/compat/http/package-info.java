@@ -1,2 +1,2 @@
-/** The JSON gateway and the pages, beside those of an etcd. */
+/** Compares the JSON gateway and the HTTP endpoints with etcd's. */
 package dev.quoin.tests.compat.http;

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A kube-apiserver's day: ten thousand objects of 2 KiB created, listed, watched, changed, deleted and compacted away.
- * The same is true of etcd.
+ * Simulates a kube-apiserver that creates, lists, watches, updates, deletes and compacts 10,000 objects of 2 KiB. The
+ * same assertions run against etcd.
  */
 class KubernetesIT {
 
@@ -48,17 +48,17 @@ class KubernetesIT {
     Path folder;
 
     @Test
-    void keepsTheObjectsOfACluster() {
+    void storesKubernetesObjects() {
         run(ServerProgram.underTest());
     }
 
     @Test
-    void keepsThemOnASharedLogToo() {
+    void storesKubernetesObjectsWithSharedLog() {
         run(ServerProgram.underTest().onSharedLog());
     }
 
     @Test
-    void etcdKeepsThemInTheSameWay() {
+    void etcdPassesSameAssertions() {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         run(Peer.findNewest().orElseThrow().server());
     }
@@ -86,7 +86,7 @@ class KubernetesIT {
                 .concat(ByteString.copyFrom(new byte[] {(byte) generation}));
     }
 
-    /** As many at once as an apiserver has clients; the revision of each. */
+    /** Creates the objects with an API server's typical concurrency, and returns the revision of each. */
     private static List<Long> createAll(ApiClient client) {
         List<Long> revisions = new ArrayList<>(Collections.nCopies(OBJECTS, 0L));
         for (int first = 0; first < OBJECTS; first += AT_ONCE) {
@@ -117,7 +117,7 @@ class KubernetesIT {
         assertThat(storage.get(PODS + "nosuch").getKvsList()).isEmpty();
     }
 
-    /** What changes while a list is read does not show in it. */
+    /** Checks that a paginated list does not see concurrent changes. */
     private static void listed(ApiserverStorage storage, ApiClient client, List<Long> revisions) {
         assertThat(storage.count(PODS)).isEqualTo(OBJECTS);
         assertThat(storage.count("/registry/")).isEqualTo(OBJECTS);
@@ -149,11 +149,13 @@ class KubernetesIT {
         assertThat(all.get(OBJECTS - 1).getValue()).isEqualTo(value(1));
     }
 
-    /** A list, then a watch from its revision on; progress tells how far the watch is without an event. */
+    /**
+     * Lists, then watches from the list's revision. Progress responses report the watch's revision without an event.
+     */
     private static void watched(ApiserverStorage storage, ApiClient client) {
         ApiserverStorage.Page list = storage.page(PODS, bytes(PODS), 0, 1);
         try (Watching watch = new Watching(client, PODS, list.revision() + 1)) {
-            // Nothing is told ahead of the revision that the watch starts from.
+            // Write first: a watch reports no progress until the store reaches its start revision.
             long before = created(storage.create("/registry/nodes/n0", value(0), 0));
             assertThat(watch.progress()).isEqualTo(before);
             long created = created(storage.create(PODS + "watched", value(0), 0));
@@ -191,7 +193,7 @@ class KubernetesIT {
                 .satisfies(kv -> assertThat(kv.getVersion()).isEqualTo(1));
     }
 
-    /** Events of Kubernetes hang on leases, many on one. */
+    /** Kubernetes attaches many events to one lease. */
     private static void leased(ApiserverStorage storage, ApiClient client) {
         long lease = storage.lease(3600);
         for (int i = 0; i < 10; i++) {
@@ -211,10 +213,7 @@ class KubernetesIT {
         assertThat(storage.count("/registry/events/")).isZero();
     }
 
-    /**
-     * Of two servers that want to compact, one does. What was read before can be read no more, and a watch from there
-     * on ends.
-     */
+    /** Only one of two competing API servers compacts. Afterwards, reads and watches at older revisions fail. */
     private static void compacted(ApiserverStorage storage, ApiClient client, List<Long> revisions) {
         assertThat(storage.takeCompaction(0, 0).getSucceeded()).isTrue();
         long compactAt = storage.get(pod(7)).getHeader().getRevision();

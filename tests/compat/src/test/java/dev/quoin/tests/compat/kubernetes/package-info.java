@@ -1,2 +1,2 @@
-/** The calls by which a kube-apiserver keeps its objects. */
+/** Tests the requests with which kube-apiserver stores its objects. */
 package dev.quoin.tests.compat.kubernetes;

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clusters of etcd and of Quoin do the same work, and show it by the same metrics, but for those that
- * docs/compatibility.md lists.
+ * Checks that etcd and Quoin clusters expose the same metrics after the same workload, except for those listed in
+ * docs/compatibility.md.
  */
 class MetricsIT {
     private static final String DOCUMENT = "../../docs/compatibility.md";
@@ -52,7 +52,7 @@ class MetricsIT {
             Pattern.compile("\\b(etcd|grpc_server|jvm|process|promhttp|quoin)(_[a-z]+)+\\b");
 
     /**
-     * What etcd's dashboard and alerts and those of kube-prometheus read, and what must have changed after some work.
+     * Metrics that the dashboards and alerts of etcd and kube-prometheus use. They must be nonzero after the workload.
      */
     private static final List<String> READ_BY_DASHBOARDS = List.of(
             "etcd_disk_backend_commit_duration_seconds",
@@ -78,7 +78,7 @@ class MetricsIT {
             "process_resident_memory_bytes",
             "process_start_time_seconds");
 
-    /** These stay at nothing while all is well. */
+    /** Metrics that stay at zero in a healthy cluster. */
     private static final List<String> OF_TROUBLE = List.of(
             "etcd_network_peer_sent_failures_total",
             "etcd_server_heartbeat_send_failures_total",
@@ -92,7 +92,7 @@ class MetricsIT {
     Path folder;
 
     @Test
-    void whatDashboardsReadIsThereAndMoves() throws Exception {
+    void dashboardMetricsExistAndMatchEtcd() throws Exception {
         Scrape ours = scrape(ServerProgram.underTest(), "quoin");
         assertThat(ours.names()).containsAll(READ_BY_DASHBOARDS).containsAll(OF_TROUBLE);
         assertThat(READ_BY_DASHBOARDS)
@@ -115,7 +115,7 @@ class MetricsIT {
         assertThat(shown).isEqualTo(expected);
     }
 
-    /** What the dashboard and the alerts in deploy/ read, but for what only members with certificates show. */
+    /** Returns the metrics that the dashboard and alerts in deploy/ use, except those that require TLS certificates. */
     private static Set<String> readByOurs() throws IOException {
         Set<String> names = new TreeSet<>();
         for (String file : List.of("dashboard.json", "alerts.yaml")) {
@@ -129,7 +129,7 @@ class MetricsIT {
         return names;
     }
 
-    /** The metrics of etcd that Quoin does not have, by the documentation. */
+    /** Returns the etcd metrics that the documentation lists as missing in Quoin. */
     private static Set<String> missing() throws IOException {
         Matcher table = MISSING.matcher(Files.readString(Path.of(DOCUMENT)));
         assertThat(table.find()).as("the missing metrics in " + DOCUMENT).isTrue();

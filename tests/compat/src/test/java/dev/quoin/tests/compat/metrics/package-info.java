@@ -1,2 +1,2 @@
-/** Holds what a node shows for monitoring against what etcd shows. */
+/** Compares Quoin's metrics with etcd's. */
 package dev.quoin.tests.compat.metrics;

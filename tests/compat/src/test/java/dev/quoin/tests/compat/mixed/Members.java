@@ -22,11 +22,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** The members of a cluster as its clients see them, whatever they are. */
+/** Client-side operations on a cluster's members, which may run etcd or Quoin. */
 record Members(Map<String, Node> nodes) {
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** Whoever asks all the time keeps the members from getting there. */
+    /** The polling interval. Polling without a pause would slow the members down. */
     private static final long PAUSE_NANOS = 20_000_000;
 
     private static final int AT_ONCE = 200;
@@ -42,7 +42,7 @@ record Members(Map<String, Node> nodes) {
         }
     }
 
-    /** Lets a member lead. */
+    /** Transfers leadership to the given member. */
     void lead(String name) {
         long id = status(name).getHeader().getMemberId();
         until(name + " leads", () -> {
@@ -73,7 +73,7 @@ record Members(Map<String, Node> nodes) {
         }
     }
 
-    /** Writes so much that the log does not reach back to its beginning. */
+    /** Writes entries, so that the start of the log is truncated. */
     void fill(int entries) {
         try (ApiClient client = client(nodes.keySet().iterator().next())) {
             for (int i = 0; i < entries; i += AT_ONCE) {
@@ -93,7 +93,7 @@ record Members(Map<String, Node> nodes) {
                 .build();
     }
 
-    /** All have the same keys and history, once they have all of it. */
+    /** Waits until all members reach the same revision, and checks that their hashes match. */
     void assertSameHash() {
         long revision = nodes.keySet().stream()
                 .mapToLong(name -> status(name).getHeader().getRevision())

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A cluster whose members may be etcds or Quoins, and be exchanged for each other. */
+/** A cluster of etcd and Quoin members, in which each member can be migrated to the other program. */
 final class MixedCluster implements AutoCloseable {
     private final Path folder;
     private final ServerProgram etcd;
@@ -35,7 +35,7 @@ final class MixedCluster implements AutoCloseable {
     private final Map<String, Path> data = new TreeMap<>();
     private boolean encrypted;
     private int directories;
-    /** Of the etcd, as {@code quoinutl export} takes it. */
+    /** The etcd version, in the format of {@code quoinutl export}. */
     private String version = "3.7";
 
     MixedCluster(Path folder, ServerProgram etcd) {
@@ -43,12 +43,15 @@ final class MixedCluster implements AutoCloseable {
         this.etcd = etcd;
     }
 
-    /** Members speak over TLS. */
+    /** Enables peer TLS. */
     void encrypt() {
         encrypted = true;
     }
 
-    /** Founds a cluster. Names of Quoins begin with q, and those of the newest etcd there is with n. */
+    /**
+     * Bootstraps a cluster. Names that start with q run Quoin, and names that start with n run the newest available
+     * etcd.
+     */
     void found(String... names) {
         for (String name : names) {
             places.put(name, Ports.free());
@@ -95,13 +98,13 @@ final class MixedCluster implements AutoCloseable {
                 .flag("--initial-cluster-state", state);
     }
 
-    /** Adds a learner, starts it, and gives it a vote once it has caught up. */
+    /** Adds a learner, starts it, and promotes it once it has caught up. */
     void join(String name) {
         Ports place = Ports.free();
         String asked = endpoints();
         List<String> adding = words(asked, "member", "add", name, "--learner", "--peer-urls=" + peerUrl(place));
         List<CommandResult> added = new ArrayList<>();
-        // An etcd changes no members before it has been connected to the others for some seconds.
+        // etcd rejects membership changes until it has been connected to its peers for a few seconds.
         until(name + " is added", () -> {
             added.add(new Command(adding).run("", PATIENCE));
             return added.getLast().exitCode() == 0;
@@ -119,7 +122,7 @@ final class MixedCluster implements AutoCloseable {
         nodes.get(name).awaitReady();
     }
 
-    /** Removes a member, which is told so and ends. */
+    /** Removes a member and waits for it to exit. */
     void remove(String name) {
         String id = Long.toHexString(members().status(name).getHeader().getMemberId());
         Node leaving = nodes.remove(name);
@@ -131,12 +134,12 @@ final class MixedCluster implements AutoCloseable {
         places.remove(name);
     }
 
-    /** Takes a member's machine over by the other program, as docs/migration.md says. */
+    /** Migrates a member to the other program, following docs/migration.md. */
     void exchange(String name, boolean toQuoin) {
         exchange(name, toQuoin, () -> {});
     }
 
-    /** @param meanwhile runs before the other program is started */
+    /** Migrates a member, and runs {@code meanwhile} before the other program starts. */
     void exchange(String name, boolean toQuoin, Runnable meanwhile) {
         nodes.get(name).terminate();
         Path from = data.get(name);
@@ -157,7 +160,7 @@ final class MixedCluster implements AutoCloseable {
         nodes.put(name, spec(name, toQuoin ? quoin : etcd, "existing").start());
     }
 
-    /** Ends a member and starts it again. */
+    /** Restarts a member. */
     void restart(String name) {
         Node before = nodes.get(name);
         before.terminate();
@@ -192,7 +195,7 @@ final class MixedCluster implements AutoCloseable {
                 .text();
     }
 
-    /** Begins a command that knows of one member only. */
+    /** Starts a background command with only one member as its endpoint. */
     BackgroundCommand quoinctlAt(String name, String... arguments) {
         return new Command(words(places.get(name).clientEndpoint(), arguments)).background();
     }
@@ -205,7 +208,7 @@ final class MixedCluster implements AutoCloseable {
         return new Members(nodes);
     }
 
-    /** Waits until two members go by the same version of the cluster. */
+    /** Waits until two members report the same cluster version. */
     void awaitSameVersion(String one, String other) {
         until(
                 one + " and " + other + " know the same version",
@@ -221,7 +224,7 @@ final class MixedCluster implements AutoCloseable {
         }
     }
 
-    /** Whether a member has logged something. */
+    /** Returns true if the member's log contains the text. */
     boolean hasLogged(String name, String text) {
         return nodes.get(name).log().soFar().stream().anyMatch(line -> line.contains(text));
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Etcds and Quoins serve the same clients from the same log, whoever leads. */
+/** Checks that etcd and Quoin members work together in one cluster, with either as the leader. */
 class MixedClusterIT {
     private static final int MORE_THAN_LOGS_KEEP = 7000;
 
@@ -45,14 +45,14 @@ class MixedClusterIT {
         }
     }
 
-    /** As docs/migration.md says, there and back. */
+    /** Follows the migration and rollback procedures in docs/migration.md. */
     @Test
-    void etcdsBecomeQuoinsOneByOneAndEtcdsAgain() {
+    void migratesMemberByMemberAndRollsBack() {
         cluster.found("e1", "e2", "e3");
         cluster.members().putThroughAll("before");
         assertThat(cluster.quoinctl("migrate-cluster", "--check")).contains("quoinutl import --from-etcd");
         cluster.members().lead("e3");
-        // The guide outlives the member at its endpoint.
+        // The migrate-cluster command must keep running while its endpoint's member is replaced.
         try (BackgroundCommand guide = cluster.quoinctlAt("e1", "migrate-cluster", "--command-timeout=30s")) {
             for (String member : List.of("e1", "e2", "e3")) {
                 awaitLine(guide, "On the machine of " + member);
@@ -64,10 +64,10 @@ class MixedClusterIT {
         }
         assertThat(cluster.quoinctl("migrate-cluster", "--check", "--to=etcd", "--etcd-version=3.5"))
                 .contains("--etcd-version 3.5");
-        // They speak their own language by now, on the same data.
+        // The members now use Quoin's own peer protocol, with the same data.
         cluster.restart("e1");
         cluster.members().putThroughAll("started again");
-        // An earlier etcd serves less than they have agreed on by now, and gets a database from them.
+        // An older etcd does not support the current cluster version, and catches up from a snapshot.
         Members.until(
                 "they agree on 3.7",
                 () -> cluster.members().status("e1").getStorageVersion().startsWith("3.7"));
@@ -77,7 +77,7 @@ class MixedClusterIT {
     }
 
     @Test
-    void aQuoinJoinsEtcdsAndLeadsThem() {
+    void quoinMemberJoinsAndLeadsEtcdCluster() {
         cluster.found("e1", "e2");
         cluster.members().putThroughAll("before");
         cluster.join("q1");
@@ -88,9 +88,9 @@ class MixedClusterIT {
         cluster.members().putThroughAll("without an etcd");
     }
 
-    /** As with etcds, nobody joins a cluster of a higher version. That of Quoins alone is 3.7. */
+    /** As in etcd, a member cannot join a cluster with a higher version. An all-Quoin cluster has version 3.7. */
     @Test
-    void anEtcdJoinsQuoinsAndLeadsThem() {
+    void etcdMemberJoinsAndLeadsQuoinCluster() {
         cluster.encrypt();
         if (Peer.require().isOfServedVersion()) {
             cluster.found("q1", "q2");
@@ -107,9 +107,9 @@ class MixedClusterIT {
         cluster.members().putThroughAll("without a Quoin");
     }
 
-    /** Whoever comes when the log does not reach back gets the whole database. */
+    /** A member that joins after the log was truncated receives a snapshot. */
     @Test
-    void databasesGoBothWays() {
+    void transfersSnapshotsInBothDirections() {
         cluster.found("e1", "e2");
         cluster.members().fill(MORE_THAN_LOGS_KEEP);
         cluster.join("q1");
@@ -126,20 +126,20 @@ class MixedClusterIT {
     }
 
     @Test
-    void aClusterIsFoundedByBoth() {
+    void bootstrapsMixedCluster() {
         cluster.found("e1", "q1", "q2");
         serveEverything("e1");
         serveEverything("q1");
-        // Both know the version that the lowest of them serves.
+        // The cluster version is the lowest version among the members.
         String version = cluster.members().status("e1").getVersion();
         Members.until(
                 "the cluster's version is that of " + version,
                 () -> cluster.members().status("q1").getStorageVersion().startsWith(version.substring(0, 3)));
     }
 
-    /** An etcd of 3.7 ends itself where it finds in the log what one of 3.5 has written there. */
+    /** etcd 3.7 exits if it finds certain log entries written by etcd 3.5. */
     @Test
-    void aLaterEtcdComesAfterAnEarlierOne() {
+    void newerEtcdJoinsAfterOlderEtcdLeaves() {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
         cluster.found("e1", "q1", "q2");
         cluster.members().lead("q1");
@@ -157,7 +157,7 @@ class MixedClusterIT {
         command.output().awaitLine(line -> line.startsWith(beginning), Members.PATIENCE, beginning);
     }
 
-    /** Writes, leases and compactions through every member, under one leader. */
+    /** Makes the given member the leader, compacts, and tests writes and leases through every member. */
     private void serveEverything(String leader) {
         cluster.members().lead(leader);
         cluster.members().putThroughAll("led by " + leader);
@@ -184,7 +184,7 @@ class MixedClusterIT {
                                 .setLease(lease)
                                 .build(),
                         Message.class);
-                // Only the leader knows the time; the others ask it.
+                // Only the leader knows the remaining TTL, so followers forward the request.
                 LeaseTimeToLiveResponse left = client.call(
                         EtcdMethods.LEASE_TIME_TO_LIVE,
                         LeaseTimeToLiveRequest.newBuilder()

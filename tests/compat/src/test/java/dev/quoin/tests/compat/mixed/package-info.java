@@ -1,2 +1,2 @@
-/** Etcds and Quoins in one cluster: joining, leading, and the exchange of one for the other while clients write. */
+/** Tests mixed etcd and Quoin clusters: joining, leadership, and migrating members while clients write. */
 package dev.quoin.tests.compat.mixed;

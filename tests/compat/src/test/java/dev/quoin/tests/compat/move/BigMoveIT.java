@@ -30,9 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A snapshot of much data, with a heap of 256 MB: {@code -Dquoin.move.megabytes=2048} for 2 GB. While it is sent, keys
- * are written, and the node's memory grows by less than 128 MB. The snapshot is restored with the same heap, and has
- * the hash of the server.
+ * Tests a large snapshot with a 256 MB heap; use {@code -Dquoin.move.megabytes=2048} for 2 GB. While the snapshot is
+ * sent under write load, the member's memory must grow by less than 128 MB. The snapshot is restored with the same heap
+ * and must have the server's hash.
  */
 class BigMoveIT {
     private static final int MEGABYTES = Integer.getInteger("quoin.move.megabytes", 32);
@@ -60,7 +60,7 @@ class BigMoveIT {
                 ApiClient client = node.client()) {
             put(client, MEGABYTES * ((1 << 20) / VALUE), "filling");
             revision = hash(client, 0).getHashRevision();
-            // Forgets the peak of the filling.
+            // Reset the peak memory from the initial writes.
             Files.writeString(Path.of("/proc/" + node.pid() + "/clear_refs"), "5");
             long before = megabytes(node, "VmRSS:");
             CompletableFuture<CommandResult> saving = CompletableFuture.supplyAsync(() -> save(peer.get(), node, file));

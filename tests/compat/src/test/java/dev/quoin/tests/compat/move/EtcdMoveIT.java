@@ -33,10 +33,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Both ways between etcd and Quoin, on each backend: what was there is there, at every revision, with the same hashes,
- * leases and alarms, and the server goes on writing.
+ * Tests migration between etcd and Quoin in both directions. Every revision, hash, lease and alarm must be preserved,
+ * and the server must accept writes afterwards.
  *
- * <p>{@code -Dquoin.move.backends=rocksdb,lmdb,mapdb} takes each backend. Needs an etcdutl beside the etcd.
+ * <p>{@code -Dquoin.move.backends=rocksdb,lmdb,mapdb} tests every backend. Requires etcdutl in the same directory as
+ * etcd.
  */
 class EtcdMoveIT {
     private static final List<String> BACKENDS =
@@ -60,7 +61,7 @@ class EtcdMoveIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
-    void aSnapshotOfQuoinStartsAsEtcd(String backend) throws Exception {
+    void etcdRestoresQuoinSnapshot(String backend) throws Exception {
         assumeTrue(BACKENDS.contains(backend), "not chosen: add " + backend + " to -Dquoin.move.backends=");
         Path file = folder.resolve("snapshot.db");
         List<String> before = snapshot(quoin(folder.resolve("quoin"), backend), file);
@@ -80,7 +81,7 @@ class EtcdMoveIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
-    void aSnapshotOfEtcdStartsAsQuoin(String backend) throws Exception {
+    void quoinRestoresEtcdSnapshot(String backend) throws Exception {
         assumeTrue(BACKENDS.contains(backend), "not chosen: add " + backend + " to -Dquoin.move.backends=");
         Path file = folder.resolve("snapshot.db");
         List<String> before = snapshot(etcd(folder.resolve("etcd")), file);
@@ -99,10 +100,10 @@ class EtcdMoveIT {
         }
     }
 
-    /** Killed, so that the log holds what the database does not yet. */
+    /** Kills etcd, so that its log has entries that are not in its database yet. */
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
-    void aDirectoryOfEtcdBecomesQuoins(String backend) throws Exception {
+    void importsEtcdDataDirectory(String backend) throws Exception {
         assumeTrue(BACKENDS.contains(backend), "not chosen: add " + backend + " to -Dquoin.move.backends=");
         Path from = folder.resolve("etcd");
         List<String> before = killed(etcd(from));
@@ -113,7 +114,7 @@ class EtcdMoveIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
-    void aDirectoryOfQuoinBecomesEtcds(String backend) throws Exception {
+    void exportsDataDirectoryToEtcd(String backend) throws Exception {
         assumeTrue(BACKENDS.contains(backend), "not chosen: add " + backend + " to -Dquoin.move.backends=");
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
         Path from = folder.resolve("quoin");
@@ -123,9 +124,9 @@ class EtcdMoveIT {
         same(goesOn(etcd(to)), before);
     }
 
-    /** Stopped in order: what its store lacks is in the log, which stays where it is. */
+    /** Stops the member cleanly, because the export does not include entries that exist only in the shared log. */
     @Test
-    void aDirectoryBesideASharedLogBecomesEtcds() {
+    void exportsSharedLogMemberToEtcd() {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
         Path from = folder.resolve("quoin");
         NodeSpec spec = NodeSpec.on(ports, ServerProgram.underTest().onSharedLog(), from);
@@ -135,9 +136,9 @@ class EtcdMoveIT {
         same(goesOn(etcd(to).flag("--force-new-cluster", "true")), before);
     }
 
-    /** An etcd before 3.7 looks at more files when it starts. */
+    /** Versions of etcd before 3.7 read more files at startup. */
     @Test
-    void anOlderEtcdStartsToo() {
+    void exportsDataDirectoryToOlderEtcd() {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         Path from = folder.resolve("quoin");
         List<String> before = killed(quoin(from, "rocksdb"));
@@ -146,7 +147,7 @@ class EtcdMoveIT {
         same(goesOn(NodeSpec.on(ports, Peer.require().server(), to)), before);
     }
 
-    /** Line by line, so that a difference is shown and not the whole. */
+    /** Compares line by line, so that a failure shows only the first difference. */
     private static void same(List<String> after, List<String> before) {
         for (int i = 0; i < Math.min(after.size(), before.size()); i++) {
             assertThat(after.get(i))
@@ -195,7 +196,9 @@ class EtcdMoveIT {
         }
     }
 
-    /** What a server shows that begins with data from elsewhere, before it goes on to write. */
+    /**
+     * Starts a server on migrated data, checks that it accepts a write, and returns its state from before that write.
+     */
     private List<String> goesOn(NodeSpec spec) {
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
@@ -220,7 +223,7 @@ class EtcdMoveIT {
         return run(ServerProgram.underTest().executable().resolveSibling("quoinutl"), restoring(arguments));
     }
 
-    /** A restored member is to be the one that is started then. */
+    /** Adds flags to a restore command, so that the restored member matches the one that the test starts. */
     private List<String> restoring(String... arguments) {
         List<String> words = new ArrayList<>(List.of(arguments));
         if (words.contains("restore")) {

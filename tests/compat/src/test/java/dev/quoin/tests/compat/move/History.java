@@ -15,7 +15,7 @@ import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.tests.harness.ApiClient;
 import java.util.SplittableRandom;
 
-/** Makes a history from a seed: keys set and deleted, alone and in transactions, leases, a compaction, an alarm. */
+/** Generates a history from a seed: puts, deletes, transactions, leases, a compaction and an alarm. */
 final class History {
     private static final int KEYS = 60;
     private static final int LEASES = 5;
@@ -24,7 +24,10 @@ final class History {
     private final SplittableRandom random;
     private final boolean changesTwice;
 
-    /** @param changesTwice whether the server takes a transaction that sets a key and deletes it again, as etcd does */
+    /**
+     * Creates a generator. {@code changesTwice} is true if the server, like etcd, accepts a transaction that puts and
+     * deletes the same key.
+     */
     History(ApiClient client, long seed, boolean changesTwice) {
         this.changesTwice = changesTwice;
         this.client = client;
@@ -103,8 +106,8 @@ final class History {
     }
 
     /**
-     * Sets a key in one nested transaction, deletes one in the next, the same where the server takes that, and sets
-     * another: several changes in one revision.
+     * Returns a transaction with several changes in one revision: a nested put, a nested delete and another put. The
+     * delete targets the first key if the server allows that.
      */
     private TxnRequest txn() {
         PutRequest put = put(0);

@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Everything that clients can see of a server: all keys at every revision, hashes, leases with their keys, alarms. As
- * texts.
+ * Captures a server's client-visible state as text: all keys at every revision, hashes, leases with their keys, and
+ * alarms.
  */
 final class Observed {
     private static final ByteString EVERYTHING = ByteString.copyFrom(new byte[] {0});
@@ -37,7 +37,8 @@ final class Observed {
         lines.add("revision " + last + " compacted " + now.getCompactRevision());
         for (long revision = Math.max(1, now.getCompactRevision()); revision <= last; revision++) {
             keys(client, revision, lines);
-            // For the compacted revision itself etcd remembers, until it ends, a hash that covers what it removed.
+            // Skip the compacted revision: until it restarts, etcd caches a hash for it that includes the removed
+            // versions.
             if (revision > now.getCompactRevision() && (revision % HASHED_EVERY == 0 || revision == last)) {
                 lines.add("hash at " + revision + ": "
                         + Integer.toUnsignedString(hash(client, revision).getHash()));

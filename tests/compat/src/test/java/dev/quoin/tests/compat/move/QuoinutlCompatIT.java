@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The same command lines for etcd's etcdutl and for ours under that name, on a snapshot that an etcd made: what they
- * print and how they end must be the same. What goes to standard error is worded freely.
+ * Runs the same commands on an etcd snapshot with etcd's etcdutl and with quoinutl invoked as etcdutl. Standard output
+ * and exit codes must match. Standard error is ignored.
  */
 class QuoinutlCompatIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** SNAPSHOT, TEXT and NONE are files; DIR is a data directory of whoever is asked, NEW one that is not there. */
+    /** SNAPSHOT, TEXT and NONE are files. DIR is the tool's own data directory, and NEW is one that does not exist. */
     private static final List<String> COMMANDS = List.of(
             "version",
             "version more words",
@@ -73,7 +73,7 @@ class QuoinutlCompatIT {
     Path folder;
 
     @Test
-    void bothSayTheSameAndEndAlike() throws IOException {
+    void outputAndExitCodesMatchEtcdutl() throws IOException {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
         Peer peer = Peer.findOfServedVersion().orElseThrow();
         Path theirs = peer.bin().resolve("etcdutl");

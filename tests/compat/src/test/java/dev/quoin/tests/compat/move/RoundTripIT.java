@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that were exported for etcd and imported again take their places in their cluster. */
+/** Checks that members rejoin their cluster after an export to etcd's format and an import back. */
 class RoundTripIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int MEMBERS = 3;
@@ -66,7 +66,7 @@ class RoundTripIT {
         nodes.clear();
     }
 
-    /** There and back again, into another folder. */
+    /** Exports a member and imports it into another directory. */
     private void move(int member, String from, String to) {
         Path etcd = folder.resolve(to + "-etcd" + member);
         quoinutl("export", "--data-dir", folder.resolve(from + member).toString(), "--to-etcd", etcd.toString());
@@ -86,7 +86,7 @@ class RoundTripIT {
         assertThat(result.exitCode()).as("%s: %s", words, result).isZero();
     }
 
-    /** Again while the members elect a leader. */
+    /** Puts a key, retrying during leader elections. */
     private void put(int member, String key) {
         PutRequest request = PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
@@ -107,7 +107,7 @@ class RoundTripIT {
         }
     }
 
-    /** As one member tells it after it has asked the leader, so that it has to be heard. */
+    /** Returns all keys with a linearizable read, which proves that the member can reach the leader. */
     private List<String> keys(int member) {
         try (ApiClient client = new ApiClient(ports.get(member))) {
             ByteString everything = ByteString.copyFrom(new byte[1]);
@@ -122,7 +122,7 @@ class RoundTripIT {
     }
 
     @Test
-    void aWholeClusterMoves() {
+    void exportsAndImportsStoppedCluster() {
         launch("first");
         put(0, "before");
         stop();
@@ -143,9 +143,9 @@ class RoundTripIT {
         }
     }
 
-    /** The cluster's version rises to the one that its members serve, and stays there. */
+    /** The cluster version rises to the members' version, and persists across a restart. */
     @Test
-    void aBackupOfAnOlderEtcdIsServedAsTheNewest() {
+    void upgradesClusterVersionAfterRestoringOlderBackup() {
         NodeSpec first = NodeSpec.of(ServerProgram.underTest(), folder.resolve("first"));
         try (Node node = first.start()) {
             node.terminate();
@@ -177,9 +177,9 @@ class RoundTripIT {
         }
     }
 
-    /** The others keep running, and the member is killed, so that its log holds more than its store. */
+    /** Kills each member while the others keep running, so that its log is ahead of its store. */
     @Test
-    void oneMemberAfterTheOtherMoves() {
+    void exportsAndImportsOneMemberAtATime() {
         launch("first");
         put(0, "before");
         for (int member = 0; member < MEMBERS; member++) {

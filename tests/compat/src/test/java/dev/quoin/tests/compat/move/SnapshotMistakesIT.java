@@ -19,7 +19,10 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A file that is no sound snapshot: told in etcdutl's words under its name, else with the file's name and cause. */
+/**
+ * Tests the errors for invalid snapshot files. Invoked as etcdutl, the tool uses etcd's messages. Otherwise it names
+ * the file and the cause.
+ */
 class SnapshotMistakesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int PAGES = 8 * 512;
@@ -52,7 +55,7 @@ class SnapshotMistakesIT {
     }
 
     @Test
-    void etcdutlSaysWhatThatOfEtcdSays() throws Exception {
+    void errorsMatchEtcdWhenInvokedAsEtcdutl() throws Exception {
         byte[] digest = MessageDigest.getInstance("SHA-256").digest(new byte[PAGES]);
         etcdutl(
                 "expected sha256 " + numbers(new byte[32]) + ", got " + numbers(digest),
@@ -75,7 +78,7 @@ class SnapshotMistakesIT {
     }
 
     @Test
-    void helpListsTheToolsByTheNameThatWasTyped() {
+    void helpUsesInvokedToolName() {
         Path tool = ServerProgram.underTest().executable().resolveSibling("quoinutl");
         CommandResult help = new Command(List.of(tool.toString(), "--help")).run("", PATIENCE);
         assertThat(help.expectSuccess().text())
@@ -85,7 +88,7 @@ class SnapshotMistakesIT {
     }
 
     @Test
-    void aPackedSnapshotIsToldAsOne() throws IOException {
+    void reportsCompressedSnapshot() throws IOException {
         Path gzip = folder.resolve("snapshot.db.gz");
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(gzip))) {
             out.write(new byte[PAGES]);

@@ -1,2 +1,2 @@
-/** Data that moves from etcd to Quoin and back: snapshots, and data directories. */
+/** Tests the migration of snapshots and data directories from etcd to Quoin and back. */
 package dev.quoin.tests.compat.move;

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Clients that write the same few keys at the same time, in every way. */
+/** Concurrent clients that send every kind of write to a few shared keys. */
 final class MixedLoad {
     static final String VALUE = "a secret of number ";
     static final String LAST_KEY = "the last key";
@@ -30,7 +30,7 @@ final class MixedLoad {
 
     private MixedLoad() {}
 
-    /** Returns once all requests are answered. */
+    /** Runs the load and waits for all responses. */
     static void on(Node node) throws Exception {
         try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
             List<Future<?>> clients = new ArrayList<>();
@@ -90,7 +90,7 @@ final class MixedLoad {
         return DeleteRangeRequest.newBuilder().setKey(key(random)).build();
     }
 
-    /** Whether it succeeds depends on what the others have written. */
+    /** Returns a transaction whose outcome depends on the other clients' writes. */
     private static TxnRequest txn(SplittableRandom random) {
         PutRequest put = put(random, 0);
         return TxnRequest.newBuilder()

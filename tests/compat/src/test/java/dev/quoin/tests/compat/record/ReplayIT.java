@@ -24,8 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code quoinctl record} on a member under load, by {@link EtcdMethods#RECORDER_RECORD}, and {@code quoinctl replay}
- * into an etcd and into another Quoin: all three hold the same afterwards, history and leases included.
+ * Records a member under load with {@code quoinctl record} ({@link EtcdMethods#RECORDER_RECORD}), and replays the
+ * recording into etcd and into another Quoin member. All three must end with the same state, including history and
+ * leases.
  */
 class ReplayIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -39,7 +40,7 @@ class ReplayIT {
     }
 
     @Test
-    void whatIsRecordedUnderLoadMakesTheSameStateElsewhere() throws Exception {
+    void replayReproducesStateRecordedUnderLoad() throws Exception {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         try (Node source = start(ServerProgram.underTest(), "source");
                 Node quoin = start(ServerProgram.underTest(), "quoin");

@@ -1,2 +1,2 @@
-/** Requests of a running member, recorded and sent to other servers. */
+/** Tests recording a member's requests and replaying them on other servers. */
 package dev.quoin.tests.compat.record;

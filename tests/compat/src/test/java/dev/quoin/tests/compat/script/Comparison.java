@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Two lists of observations side by side: prints one line for each, and keeps the differences. */
+/** Compares two lists of observations. Prints one line per observation and collects the differences. */
 public final class Comparison {
 
     private final PrintStream out;
@@ -33,7 +33,7 @@ public final class Comparison {
         }
     }
 
-    /** Everything that was observed on one side, to be read beside the other. */
+    /** Writes one server's observations to a file, for manual comparison. */
     public static void save(List<Observation> observations, Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.write(

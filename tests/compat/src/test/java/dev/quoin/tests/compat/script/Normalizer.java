@@ -12,15 +12,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Takes out of an output what may differ between two servers: ids that the server chose, times, sizes, positions in the
- * Raft log and the version. Cluster and member ids stay: both servers derive them from the same peer URL.
+ * Masks output that may differ between servers: server-chosen IDs, times, sizes, Raft indexes and the version. Cluster
+ * and member IDs are kept, because both servers derive them from the same peer URL.
  */
 final class Normalizer {
 
-    /** The frames that etcdctl draws, of lines or of letters. */
+    /** Matches etcdctl's table borders, in ASCII or box-drawing characters. */
     private static final Pattern TABLE = Pattern.compile("[|+│┌├└]");
 
-    /** etcd lists them as its hash table has them. */
+    /** Matches the keys of a lease, which etcd lists in hash table order. */
     private static final Pattern KEYS_OF_LEASE = Pattern.compile("(?<=\"keys\":\\[|attached keys\\(\\[)[^]]*");
 
     private static final Map<Pattern, String> RULES = rules();
@@ -43,7 +43,7 @@ final class Normalizer {
         rules.put(Pattern.compile("\\b[0-9]+(\\.[0-9]+)? [kMG]?B\\b"), "<size>");
         rules.put(Pattern.compile("(?i)(\"dbSize(InUse|Quota)?\" ?: ?)[0-9]+"), "$1<size>");
         rules.put(Pattern.compile("\\b[0-9]+%"), "<percent>");
-        // positions in the log, and the term where it stands in front of them
+        // Raft indexes
         rules.put(Pattern.compile("(?i)(\"raft(Applied)?Index\" ?: ?)[0-9]+"), "$1<index>");
         rules.put(Pattern.compile("((true|false), [0-9]+), [0-9]+, [0-9]+"), "$1, <index>, <index>");
         // versions
@@ -52,8 +52,8 @@ final class Normalizer {
     }
 
     /**
-     * From now on this id is replaced by its name. It is given in decimal or, with at most 16 digits, in hexadecimal
-     * notation.
+     * Replaces this ID with a name in later output. The ID is hexadecimal if it has at most 16 digits, otherwise
+     * decimal.
      */
     void name(String id, String name) {
         long number = Long.parseUnsignedLong(id, id.length() > 16 ? 10 : 16);
@@ -87,7 +87,7 @@ final class Normalizer {
         return Matcher.quoteReplacement(String.join(separator, items));
     }
 
-    /** A row of a table without the widths of its columns, and without the cells that are positions in the log. */
+    /** Normalizes a table row by removing padding and masking Raft indexes. */
     private static String tableRow(String row, Set<Integer> indexColumns) {
         String[] cells = row.replaceAll("[-─]+", "-").split("[|│]");
         for (int i = 0; i < cells.length; i++) {

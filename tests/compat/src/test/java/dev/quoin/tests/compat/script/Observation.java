@@ -3,17 +3,17 @@ package dev.quoin.tests.compat.script;
 import java.util.List;
 
 /**
- * What came of a step, in a form that can be compared.
+ * The result of a step, in comparable form.
  *
- * @param title the step
- * @param lines output, errors and exit code, normalized
+ * @param title the step's title
+ * @param lines the normalized output, errors and exit code
  */
 public record Observation(String title, List<String> lines) {
 
-    /** What the lines of a step begin with that did not come to its end. */
+    /** The line prefix for a step that did not complete. */
     static final String FAILED = "failed: ";
 
-    /** Whether the step came to its end. */
+    /** Returns true if the step completed. */
     public boolean complete() {
         return lines.stream().noneMatch(line -> line.startsWith(FAILED));
     }

@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** A script, ready to be carried out against any number of servers. */
+/** A parsed script that can run against any number of servers. */
 public final class Script {
 
     private final List<Step> steps;
@@ -16,7 +16,7 @@ public final class Script {
         this.steps = steps;
     }
 
-    /** Reads a script that lies beside a class. */
+    /** Reads a script from a resource in the package of the given class. */
     public static Script beside(Class<?> type, String name) {
         try (InputStream stream = type.getResourceAsStream(name)) {
             if (stream == null) {
@@ -30,7 +30,7 @@ public final class Script {
         }
     }
 
-    /** Carries the script out from its first step to its last. */
+    /** Runs all steps of the script. */
     public List<Observation> runOn(Etcdctl etcdctl) {
         return ScriptRun.of(steps, etcdctl);
     }

@@ -84,7 +84,7 @@ final class ScriptReader {
         captures.clear();
     }
 
-    /** The input on one line, cut where it is long. */
+    /** Returns the input as one line, truncated if it is long. */
     private String shownInput() {
         String line = input.toString().strip().replace("\n", " ; ");
         return line.isEmpty() ? "" : " <<< " + (line.length() > 90 ? line.substring(0, 90) + "..." : line);

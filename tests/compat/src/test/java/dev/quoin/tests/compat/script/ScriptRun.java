@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Carries out a script against one server and writes down what came of it. */
+/** Runs a script against one server and records the results. */
 final class ScriptRun {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -40,7 +40,7 @@ final class ScriptRun {
         return List.copyOf(run.observations);
     }
 
-    /** A step that does not come to its end is a finding like any other: the rest of the script goes on. */
+    /** Runs one step. If it does not complete, the failure is recorded as its result and the script continues. */
     private void carryOut(Step step) {
         try {
             switch (step) {
@@ -65,7 +65,7 @@ final class ScriptRun {
         note(step.title(), output(step, result), errors);
     }
 
-    /** Only so many lines are compared: what follows depends on when the command is ended. */
+    /** Compares only the requested number of lines, because later output depends on when the command is stopped. */
     private void runUntil(Step.RunUntil step) {
         try (BackgroundCommand command = etcdctl.background(filled(step.words()))) {
             command.output().awaitCount(step.lines(), PATIENCE);
@@ -78,7 +78,7 @@ final class ScriptRun {
         note(step.title(), command.end(), command.errors().soFar());
     }
 
-    /** A binary answer is shown field by field. */
+    /** Returns the output lines. Protobuf output is decoded field by field. */
     private static List<String> output(Step.Run step, CommandResult result) {
         boolean binary = step.words().contains("protobuf") && result.exitCode() == 0;
         if (!binary) {
@@ -120,7 +120,7 @@ final class ScriptRun {
         return words.stream().map(this::filled).toList();
     }
 
-    /** Names that the script has not captured stay: they mean something to the command. */
+    /** Substitutes captured values. Other variables are left for the command to interpret. */
     private String filled(String text) {
         return NAME.matcher(text)
                 .replaceAll(name -> Matcher.quoteReplacement(captured.getOrDefault(name.group(1), name.group())));

@@ -8,11 +8,11 @@ import java.io.PrintStream;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** That a comparison which finds nothing has looked: what counts is kept, what does not is taken out. */
+/** Checks that the comparison can detect differences: normalization keeps relevant values and masks only the others. */
 class ScriptTest {
 
     @Test
-    void readsCommandsWithTheirInputAndWhatTheyCapture() {
+    void parsesCommandsInputAndCaptures() {
         List<Step> steps = ScriptReader.read(List.of(
                 "# remark", "> put 'a b' \"c\"", "| x", "|*2 k%", "|@3", "= id lease (.*)", "~4 watch a", "?w 2"));
 
@@ -26,13 +26,13 @@ class ScriptTest {
     }
 
     @Test
-    void refusesWhatItDoesNotUnderstand() {
+    void rejectsInvalidSyntax() {
         assertThatThrownBy(() -> ScriptReader.read(List.of("put a b"))).hasMessageContaining("put a b");
         assertThatThrownBy(() -> ScriptReader.read(List.of("> put 'a"))).hasMessageContaining("without its end");
     }
 
     @Test
-    void takesOutTimesAndIdsButNotRevisions() {
+    void masksTimesAndIdsButNotRevisions() {
         Normalizer normalizer = new Normalizer();
         normalizer.name("694d8b1f2c3d4e5f", "lease");
         long decimal = 0x694d8b1f2c3d4e5fL;

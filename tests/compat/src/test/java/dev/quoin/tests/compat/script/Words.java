@@ -3,10 +3,7 @@ package dev.quoin.tests.compat.script;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Splits a command line into words as a shell does, as far as scripts need it: spaces separate, quotes of both kinds
- * keep together.
- */
+/** Splits a command line into words. Supports a subset of shell syntax: spaces, single quotes and double quotes. */
 final class Words {
 
     private final List<String> words = new ArrayList<>();

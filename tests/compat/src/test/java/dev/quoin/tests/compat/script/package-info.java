@@ -1,2 +1,2 @@
-/** A script of commands in a text file: reading it, carrying it out against a server, and comparing what came of it. */
+/** Parses command scripts, runs them against a server, and compares the results. */
 package dev.quoin.tests.compat.script;

@@ -14,14 +14,17 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jline.utils.ScreenTerminal;
 
-/** A command at a pseudo-terminal of the system, and the screen that somebody would look at. */
+/** Runs a command in a pseudo-terminal and emulates its screen. */
 final class AtTerminal implements AutoCloseable {
-    /** Of util-linux: it makes the pseudo-terminal. */
+    /** The util-linux program that creates the pseudo-terminal. */
     private static final Path SCRIPT = Path.of("/usr/bin/script");
 
     private static final long PATIENCE_SECONDS = 30;
 
-    /** Asks a terminal for its ways to tell of keys. This one would take it for an order to move the cursor. */
+    /**
+     * The query for a terminal's keyboard protocol. It is filtered out, because the emulator would treat it as a cursor
+     * movement.
+     */
     private static final String KEYBOARD_QUESTION = "\u001b[?u";
 
     private final Process process;
@@ -64,7 +67,7 @@ final class AtTerminal implements AutoCloseable {
         }
     }
 
-    /** What the screen shows, without the emptiness at its right and below. */
+    /** Returns the screen content without trailing spaces or blank lines. */
     synchronized String text() {
         return screen.toString()
                 .lines()
@@ -73,7 +76,7 @@ final class AtTerminal implements AutoCloseable {
                 .stripTrailing();
     }
 
-    /** Waits until the screen is as wanted, and returns what it shows. */
+    /** Waits until the screen content matches, and returns it. */
     synchronized String await(String what, Predicate<String> wanted) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         while (!wanted.test(text())) {

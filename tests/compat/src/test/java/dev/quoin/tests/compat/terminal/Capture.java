@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A screen that docs/quoinctl.md shows between {@code <!-- capture: name -->} and {@code <!-- end of name -->}. With
- * {@code -Dquoin.page.write=true} it is written anew, otherwise it must look the same, whatever its figures.
+ * A screen capture in docs/quoinctl.md, between {@code <!-- capture: name -->} and {@code <!-- end of name -->}.
+ * {@code -Dquoin.page.write=true} rewrites it. Otherwise it must match the actual screen, ignoring numbers.
  */
 record Capture(String name) {
     private static final boolean WRITE = Boolean.getBoolean("quoin.page.write");
@@ -38,7 +38,7 @@ record Capture(String name) {
         }
     }
 
-    /** Numbers, and the width that they take, differ from run to run; so do the roles of members. */
+    /** Masks numbers, padding and member roles, which vary between runs. */
     private static String withoutFigures(String text) {
         return text.replaceAll("[0-9]+(\\.[0-9]+)*", "0")
                 .replaceAll("0 [kMG]?B", "0 B")

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What quoinctl shows at a terminal, on a cluster of three; docs/quoinctl.md has the pictures. */
+/** Tests quoinctl's terminal output on a three-member cluster against the captures in docs/quoinctl.md. */
 class CapturesIT {
     private static final int COLUMNS = 118;
     private static final int ROWS = 24;
@@ -75,7 +75,7 @@ class CapturesIT {
     }
 
     @Test
-    void keysAsATreeAndWhatChangedInThem() throws Exception {
+    void lsAndDiffMatchDocumentedOutput() throws Exception {
         for (String key :
                 List.of("pods/default/web", "pods/kube-system/dns", "pods/kube-system/proxy", "configmaps/x")) {
             run("put", "/registry/" + key, "v1");
@@ -93,7 +93,7 @@ class CapturesIT {
     }
 
     @Test
-    void theMembersLiveUntilSomebodyTypesQ() throws Exception {
+    void topRunsUntilUserTypesQ() throws Exception {
         AtomicBoolean writing = new AtomicBoolean(true);
         Thread writer = Thread.ofPlatform().start(() -> write(writing::get));
         try (AtTerminal terminal = quoinctl("top", "--interval=1s", "--prefixes")) {
@@ -108,9 +108,11 @@ class CapturesIT {
         }
     }
 
-    /** Nothing of what was there shows through, and all of it is there again in the end, with the prompt below. */
+    /**
+     * The previous screen content is hidden while the command runs, and restored with the prompt below it afterwards.
+     */
     @Test
-    void theScreenIsLentAndGivenBack() throws Exception {
+    void topRestoresScreenOnExit() throws Exception {
         String top = "seq 100 112; '" + tool + "' " + endpoints + " top --interval=1s; echo the end";
         try (AtTerminal terminal = AtTerminal.start(COLUMNS, ROWS, List.of("/bin/sh", "-c", top))) {
             terminal.await(
@@ -123,7 +125,7 @@ class CapturesIT {
     }
 
     @Test
-    void aTransactionAndWatchesAreTyped() throws Exception {
+    void txnAndWatchAcceptInteractiveInput() throws Exception {
         run("put", "typed", "1");
         try (AtTerminal terminal = quoinctl("txn", "--interactive")) {
             terminal.await("a question", text -> text.contains("compares:"));
@@ -143,9 +145,9 @@ class CapturesIT {
         }
     }
 
-    /** The line is all that is typed; nobody ends the input. */
+    /** The command must finish after one line, without waiting for the end of input. */
     @Test
-    void aPasswordIsOneWordOfALine() throws Exception {
+    void readsPasswordFromSingleLine() throws Exception {
         try (AtTerminal terminal = quoinctl("user", "add", "typist", "--interactive=false")) {
             terminal.type("secret\r");
             assertThat(terminal.exitCode()).as(terminal.text()).isZero();

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who looks at a cluster wants to see the members that are not there. */
+/** Checks that {@code quoinctl top} shows members that are not running. */
 class MissingMembersIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

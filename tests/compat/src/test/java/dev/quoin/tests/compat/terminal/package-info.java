@@ -1,2 +1,2 @@
-/** Commands at a terminal, as somebody sees them. */
+/** Tests commands in a terminal. */
 package dev.quoin.tests.compat.terminal;

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The calls of the demos of etcd 2 on three members; and, where {@code QUOIN_PEER_V2_BIN} names a folder with etcd and
- * etcdctl 3.3, the same requests and commands there and here.
+ * Tests the requests from the etcd v2 demos on three members. If {@code QUOIN_PEER_V2_BIN} names a directory with etcd
+ * and etcdctl 3.3, also compares the responses and command output with that version.
  */
 class V2ApiIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -121,7 +121,7 @@ class V2ApiIT {
     }
 
     @Test
-    void theCallsOfTheDemosWorkOnEachMemberAndWithoutTheLeader() throws Exception {
+    void demoRequestsWorkOnEveryMemberAndAfterLeaderFailure() throws Exception {
         startThree();
         for (Node node : nodes) {
             assertThat(names(V2Client.json(V2Client.ask(node, "GET", "/v2/members", ""))))
@@ -198,7 +198,7 @@ class V2ApiIT {
     }
 
     @Test
-    void anEtcdOfTheTimeAnswersTheSame() {
+    void responsesMatchEtcd33() {
         assumeTrue(!PEER.isEmpty(), "no etcd 3.3 to compare with: name its folder in QUOIN_PEER_V2_BIN");
         Node ours = spec(Ports.free(), "ours").start();
         nodes.add(ours);
@@ -214,7 +214,7 @@ class V2ApiIT {
                 .containsExactlyElementsOf(printed);
     }
 
-    /** Its log has no line by which others say that they serve. */
+    /** Starts etcd 3.3, which logs a different readiness message than later versions. */
     private Node startTheirs() {
         Node node = NodeSpec.of(
                         new ServerProgram(ServerProgram.Kind.ETCD, Path.of(PEER, "etcd")), folder.resolve("theirs"))

@@ -12,16 +12,16 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 
-/** What curl would do. */
+/** A minimal HTTP client for the v2 API. */
 final class V2Client {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    /** What two servers of different histories differ in. */
+    /** The fields that differ between servers with different histories. */
     private static final List<String> OWN = List.of("modifiedIndex", "createdIndex", "index", "expiration", "ttl");
 
     private V2Client() {}
 
-    /** @param form the body of a form, empty for none */
+    /** Sends a request with a URL-encoded form body, or no body if {@code form} is empty. */
     static HttpResponse<String> ask(Node node, String method, String path, String form) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(node.ports().clientUrl() + path))
                 .method(method, HttpRequest.BodyPublishers.ofString(form))

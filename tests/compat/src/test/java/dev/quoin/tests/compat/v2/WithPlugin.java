@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A distribution into which the plugin was dropped: the built one, by links. */
+/** Creates a linked copy of the built distribution and adds the v2 plugin. */
 final class WithPlugin {
     private static final Path PLUGIN = Path.of("../../modules/transport-v2/target/plugin/v2");
 

@@ -1,2 +1,2 @@
-/** The API of etcd 2, served by a plugin that is dropped into the distribution. */
+/** Tests the etcd v2 API, which an optional plugin serves. */
 package dev.quoin.tests.compat.v2;
