@@ -56,5 +56,5 @@ for home in /usr/lib/jvm/* /opt/* /opt/java/* \
 done
 if [ -n "$best" ]; then use "$best"; fi
 
-echo "no JDK $need or newer found (looked at JAVA_HOME, PATH and the usual folders): install one, or point JAVA_HOME at it" >&2
+echo "no JDK $need or newer found (searched JAVA_HOME, PATH and the usual directories): install one, or point JAVA_HOME at it" >&2
 exit 1

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-tests-architecture</artifactId>
   <name>Quoin: tests: architecture</name>
-  <description>Who may know whom, and what programs rely on, checked on the compiled classes and on a running node.</description>
+  <description>Checks module dependencies and backward compatibility on the compiled classes and a running member.</description>
 
   <dependencies>
     <dependency>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-tests-compat</artifactId>
   <name>Quoin: tests: compat</name>
-  <description>The built distribution against real etcd clients, beside a real etcd.</description>
+  <description>Tests the built distribution with real etcd clients and compares it with etcd.</description>
 
   <dependencies>
     <dependency>

@@ -40,8 +40,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         subcommands = {Profile.class, Render.class, Join.class, Diff.class},
         description = {
-            "Measures requests/s, latency and the server's CPU for each request.",
-            "With --compare, every server is started in turn on loopback, in a folder of its own."
+            "Measures requests/s, latency and server CPU per request.",
+            "With --compare, every server is started in turn on loopback, in its own directory."
         })
 public final class Bench implements Callable<Integer> {
     private static final int FAILED = 1;
@@ -101,7 +101,7 @@ public final class Bench implements Callable<Integer> {
         which.check(command.getParseResult());
         Plan plan = load.plan();
         if (plan.auth() && !which.tls.isEmpty()) {
-            throw new IllegalArgumentException("--auth and --tls do not go together");
+            throw new IllegalArgumentException("--auth and --tls cannot be combined");
         }
         Findings findings = new Findings(command.getErr());
         machine = Machine.facts(plan.folder());

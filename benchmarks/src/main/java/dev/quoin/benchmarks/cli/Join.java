@@ -28,7 +28,7 @@ final class Join implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "written with --json")
     List<Path> files = List.of();
 
-    @Option(names = "--html", paramLabel = "FILE", description = "write one page with the plots of all")
+    @Option(names = "--html", paramLabel = "FILE", description = "write an HTML page with all plots")
     @Nullable
     Path html;
 
@@ -36,7 +36,7 @@ final class Join implements Callable<Integer> {
     @Nullable
     Path markdown;
 
-    @Option(names = "--svg", paramLabel = "FILE", description = "write one picture of all ratios to the better etcd")
+    @Option(names = "--svg", paramLabel = "FILE", description = "write a plot of all ratios to the best etcd")
     @Nullable
     Path svg;
 
@@ -60,7 +60,7 @@ final class Join implements Callable<Integer> {
                     svg,
                     Overview.picture(runs)
                             .orElseThrow(
-                                    () -> new IllegalArgumentException("--svg needs runs with an etcd and a Quoin")));
+                                    () -> new IllegalArgumentException("--svg needs runs that include both etcd and Quoin")));
         }
         return 0;
     }

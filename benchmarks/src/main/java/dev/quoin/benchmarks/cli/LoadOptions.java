@@ -17,7 +17,7 @@ final class LoadOptions {
             names = "--workload",
             split = ",",
             defaultValue = "put,linearizable-get,get",
-            description = "what to ask, one after the other (default: ${DEFAULT-VALUE}): put, update, get, "
+            description = "workloads to run, in order (default: ${DEFAULT-VALUE}): put, update, get, "
                     + "linearizable-get, list, list-stream, txn, mixed, compaction, watch, watch-prefix, watch-own, "
                     + "lease-grant, lease-keep-alive, empty, snapshot, reads-under-writes, kubernetes")
     List<String> workloads = List.of();
@@ -28,7 +28,7 @@ final class LoadOptions {
     @Option(
             names = "--clients",
             defaultValue = "1000",
-            description = "requests under way at any time, over all connections; lists use at most 8 "
+            description = "concurrent requests over all connections; lists use at most 8 "
                     + "(default: ${DEFAULT-VALUE})")
     int clients;
 
@@ -36,17 +36,17 @@ final class LoadOptions {
             names = "--watchers",
             defaultValue = "1000",
             description =
-                    "watches of the workloads watch, watch-prefix and watch-own, those of a connection on one stream "
+                    "watchers in the watch, watch-prefix and watch-own workloads; one stream per connection "
                             + "(default: ${DEFAULT-VALUE})")
     int watchers;
 
-    @Option(names = "--value-size", defaultValue = "256", description = "bytes of a value (default: ${DEFAULT-VALUE})")
+    @Option(names = "--value-size", defaultValue = "256", description = "value size in bytes (default: ${DEFAULT-VALUE})")
     int valueBytes;
 
-    @Option(names = "--keys", defaultValue = "100000", description = "different keys (default: ${DEFAULT-VALUE})")
+    @Option(names = "--keys", defaultValue = "100000", description = "distinct keys (default: ${DEFAULT-VALUE})")
     long keys;
 
-    @Option(names = "--list-keys", defaultValue = "10000", description = "keys of a list (default: ${DEFAULT-VALUE})")
+    @Option(names = "--list-keys", defaultValue = "10000", description = "keys per list (default: ${DEFAULT-VALUE})")
     int listKeys;
 
     @Option(
@@ -64,23 +64,23 @@ final class LoadOptions {
     @Option(
             names = "--rate",
             defaultValue = "0",
-            description = "requests in a second, for workloads that ask and are answered; latency then counts from the "
-                    + "moment that a request was due (default: as many as the server answers)")
+            description = "requests per second, for request-response workloads; latency is then measured from the "
+                    + "time that a request was due (default: no limit)")
     long rate;
 
-    @Option(names = "--seed", defaultValue = "1", description = "of keys and values (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seed", defaultValue = "1", description = "random seed (default: ${DEFAULT-VALUE})")
     long seed;
 
     @Option(
             names = "--rounds",
             defaultValue = "3",
-            description = "how often each server has its turn (default: ${DEFAULT-VALUE})")
+            description = "measurements per server (default: ${DEFAULT-VALUE})")
     int rounds;
 
     @Option(
             names = "--cold",
             defaultValue = "0",
-            description = "measure so many requests apart, right after a start, before the warm-up "
+            description = "measure this many requests separately after startup, before the warm-up "
                     + "(default: ${DEFAULT-VALUE}, none)")
     long cold;
 
@@ -88,7 +88,7 @@ final class LoadOptions {
             names = "--busy",
             defaultValue = "0s",
             description =
-                    "load by 300 clients on 30 connections before the warm-up, so that a few clients meet a server "
+                    "load by 300 clients on 30 connections before the warm-up, so that runs with few clients get a server "
                             + "that has served many requests (default: ${DEFAULT-VALUE}, none)")
     Duration busy = Duration.ZERO;
 
@@ -98,52 +98,52 @@ final class LoadOptions {
     @Option(
             names = "--duration",
             defaultValue = "10s",
-            description = "longest time of a measured phase (default: ${DEFAULT-VALUE})")
+            description = "maximum duration of a measured phase (default: ${DEFAULT-VALUE})")
     Duration time = Duration.ZERO;
 
-    @Option(names = "--requests", description = "most requests of a measured phase (default: no limit)")
+    @Option(names = "--requests", description = "maximum requests per measured phase (default: no limit)")
     long requests = Long.MAX_VALUE;
 
     @Option(
             names = "--idle",
             defaultValue = "5s",
-            description = "how long to watch a server without load (default: ${DEFAULT-VALUE})")
+            description = "how long to measure the idle server (default: ${DEFAULT-VALUE})")
     Duration idle = Duration.ZERO;
 
     @Option(
             names = "--without-restart",
-            description = "do not start each server again on its data at the end of its turn, which saves that time")
+            description = "skip the restart measurement at the end of each round, to save time")
     boolean withoutRestart;
 
     @Option(
             names = "--profile",
             description =
-                    "repeat each workload once with a profiler on, for servers that are JVMs, and show where the CPU goes")
+                    "repeat each workload once with the CPU profiler (JVM servers only)")
     boolean profile;
 
     @Option(
             names = "--members",
             defaultValue = "1",
             description =
-                    "members of each server's cluster; connections go to them in turn, and CPU and memory are those of all "
+                    "members per cluster; connections are spread over them, and CPU and memory are totals "
                             + "(default: ${DEFAULT-VALUE})")
     int members;
 
     @Option(
             names = "--auth",
-            description = "turn authentication on, and ask as a user who may read and write all keys and is not root")
+            description = "enable authentication and send the load as a non-root user with access to all keys")
     boolean auth;
 
     @Option(
             names = "--without-auth",
             paramLabel = "LABEL",
-            description = "with --auth: a server at which it stays off, to see what it costs; may be repeated")
+            description = "with --auth: a server that keeps authentication off, for comparison; may be repeated")
     List<String> withoutAuth = List.of();
 
     @Option(
             names = "--work-dir",
             description =
-                    "where data directories are made and deleted (default: the system's folder for temporary files)")
+                    "parent of the temporary data directories (default: the system's temporary directory)")
     Path folder = Path.of(System.getProperty("java.io.tmpdir"));
 
     Plan plan() {

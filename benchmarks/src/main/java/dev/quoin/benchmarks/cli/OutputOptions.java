@@ -16,7 +16,7 @@ final class OutputOptions {
     @Nullable
     Path json;
 
-    @Option(names = "--html", paramLabel = "FILE", description = "write one page with plots")
+    @Option(names = "--html", paramLabel = "FILE", description = "write an HTML page with plots")
     @Nullable
     Path html;
 

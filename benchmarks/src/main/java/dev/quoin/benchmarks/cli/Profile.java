@@ -17,12 +17,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "profile",
         mixinStandardHelpOptions = true,
-        description = "Shows where a JVM of this user spends CPU: layers, the ten hottest methods, threads.")
+        description = "Profiles the CPU usage of a JVM owned by this user, by layer, method and thread.")
 final class Profile implements Callable<Integer> {
     @Option(names = "--pid", required = true, description = "the JVM's process")
     long pid;
 
-    @Option(names = "--duration", defaultValue = "10s", description = "how long to watch (default: ${DEFAULT-VALUE})")
+    @Option(names = "--duration", defaultValue = "10s", description = "profiling time (default: ${DEFAULT-VALUE})")
     Duration time = Duration.ZERO;
 
     @Spec

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "render",
         mixinStandardHelpOptions = true,
-        description = "Makes tables, pages and plots of an earlier run from its JSON.")
+        description = "Renders tables and plots from the JSON of an earlier run.")
 final class Render implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "written with --json")
     Path file = Path.of("");

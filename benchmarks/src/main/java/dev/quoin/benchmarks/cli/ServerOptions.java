@@ -34,7 +34,7 @@ final class ServerOptions {
                     + "with etcd's flags, such as etcd=/usr/bin/etcd")
     List<String> compare = List.of();
 
-    @Option(names = "--endpoint", paramLabel = "HOST:PORT", description = "instead: a server that runs already")
+    @Option(names = "--endpoint", paramLabel = "HOST:PORT", description = "measure an already running server")
     @Nullable
     String endpoint;
 
@@ -42,14 +42,14 @@ final class ServerOptions {
     @Nullable
     Long pid;
 
-    @Option(names = "--baseline", paramLabel = "LABEL", description = "whom ratios refer to (default: the first etcd)")
+    @Option(names = "--baseline", paramLabel = "LABEL", description = "the server that ratios refer to (default: the first etcd)")
     @Nullable
     String baseline;
 
     @Option(
             names = "--quoin",
             paramLabel = "PATH",
-            description = "the launcher that runs backends (default: that of this checkout)")
+            description = "the Quoin launcher (default: the one built in this checkout)")
     @Nullable
     Path quoin;
 
@@ -63,32 +63,32 @@ final class ServerOptions {
             names = "--tls",
             split = ",",
             paramLabel = "LABEL",
-            description = "which of the servers are asked, and ask each other, over TLS")
+            description = "servers that use TLS for client and peer connections")
     List<String> tls = List.of();
 
     @Option(
             names = "--keep-running",
-            description = "start and warm up each server once, and let only the load go round: for many short rounds, "
-                    + "which show small differences; no figures of starts and of memory at rest")
+            description = "start and warm up each server once, and alternate the load between them; many short rounds "
+                    + "reveal small differences; startup time and idle memory are not measured")
     boolean keepRunning;
 
     /** Rejects conflicting options. */
     void check(ParseResult given) {
         if (compare.isEmpty() == (endpoint == null)) {
             throw new IllegalArgumentException(
-                    "say which servers to measure, with either --compare or --endpoint; --help says more");
+                    "specify the servers with either --compare or --endpoint; see --help");
         }
         if (endpoint == null && pid != null) {
-            throw new IllegalArgumentException("--pid goes with --endpoint");
+            throw new IllegalArgumentException("--pid requires --endpoint");
         }
         for (String option : List.of("--cold", "--profile")) {
             if (keepRunning && given.hasMatchedOption(option)) {
-                throw new IllegalArgumentException("--keep-running and " + option + " do not go together");
+                throw new IllegalArgumentException("--keep-running and " + option + " cannot be combined");
             }
         }
         for (String option : ONLY_COMPARED) {
             if (endpoint != null && given.hasMatchedOption(option)) {
-                throw new IllegalArgumentException(option + " goes with --compare");
+                throw new IllegalArgumentException(option + " requires --compare");
             }
         }
     }
@@ -114,7 +114,7 @@ final class ServerOptions {
 
     static void requireCompared(String option, String label, List<ServerSpec> specs) {
         if (specs.stream().noneMatch(server -> server.label().equals(label))) {
-            throw new IllegalArgumentException(option + " names no server that is compared: " + label);
+            throw new IllegalArgumentException(option + " names a server that is not in --compare: " + label);
         }
     }
 

@@ -23,7 +23,7 @@ public final class Comparison {
     public void alternate(GrpcConnector connector, Findings findings) throws IOException {
         for (Workload workload : plan.workloads()) {
             if (workload.isOfMaintenance()) {
-                throw new IllegalArgumentException("--keep-running does not go with the workload " + workload.text());
+                throw new IllegalArgumentException("--keep-running does not support the workload " + workload.text());
             }
         }
         new Alternation(plan, connector, findings).run(servers);

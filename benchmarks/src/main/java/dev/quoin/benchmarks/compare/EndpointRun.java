@@ -51,7 +51,7 @@ public final class EndpointRun {
         findings.progress(1, label, "filling " + shape.keys() + " keys");
         PhaseResult result = load.fill(FILL_LIMIT);
         if (result.errorCount() > 0) {
-            throw new IOException(label + " did not take all keys: " + result.errors());
+            throw new IOException(label + " failed to store all keys: " + result.errors());
         }
         filled = shape;
     }

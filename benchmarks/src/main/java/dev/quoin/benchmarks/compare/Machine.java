@@ -31,7 +31,7 @@ public final class Machine {
     /** Returns the details by name, in display order. The path is the parent of the data directories. */
     public static Map<String, String> facts(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw new NoSuchFileException(folder.toString(), null, "no such folder");
+            throw new NoSuchFileException(folder.toString(), null, "no such directory");
         }
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("processor", field(CPU_INFO, "model name"));

@@ -67,7 +67,7 @@ final class MaintenanceVisit {
         findings.add(during);
         GrpcStatus status = end.getNow(new GrpcStatus(-1, "not done after " + LIMIT.toMinutes() + " min"));
         if (!status.isOk()) {
-            throw new IOException(label + " did not end its " + workload + ": " + status.message());
+            throw new IOException(label + " did not complete its " + workload + ": " + status.message());
         }
         findings.progress(
                 round,
@@ -82,7 +82,7 @@ final class MaintenanceVisit {
         findings.progress(round, label, "superseding " + plan.superseded() + " revisions");
         PhaseResult result = load.run(Workload.UPDATE, LIMIT, puts);
         if (result.errorCount() > 0) {
-            throw new IOException(label + " did not take all puts: " + result.errors());
+            throw new IOException(label + " rejected some puts: " + result.errors());
         }
         return result.requests();
     }

@@ -48,14 +48,14 @@ public record Plan(
         workloads = List.copyOf(workloads);
         withoutAuth = List.copyOf(withoutAuth);
         if (!auth && !withoutAuth.isEmpty()) {
-            throw new IllegalArgumentException("--without-auth goes with --auth");
+            throw new IllegalArgumentException("--without-auth requires --auth");
         }
         if (auth && coldRequests > 0) {
-            throw new IllegalArgumentException("--auth and --cold do not go together: a token ends with its server");
+            throw new IllegalArgumentException("--auth and --cold cannot be combined: a restart invalidates the token");
         }
         if (!busy.isZero() && coldRequests > 0) {
             throw new IllegalArgumentException(
-                    "--busy and --cold do not go together: one wants an old server, one a young");
+                    "--busy and --cold cannot be combined: --cold needs a freshly started server");
         }
         if (workloads.isEmpty()) {
             throw new IllegalArgumentException("--workload names no workload");

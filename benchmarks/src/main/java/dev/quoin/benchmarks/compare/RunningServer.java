@@ -82,7 +82,7 @@ final class RunningServer implements AutoCloseable {
             PhaseResult result = load.fill(FILL_LIMIT);
             fillRevisions += result.requests();
             if (result.errorCount() > 0) {
-                throw new IOException(label() + " did not take all keys: " + result.errors());
+                throw new IOException(label() + " failed to store all keys: " + result.errors());
             }
         }
         filled = shape;

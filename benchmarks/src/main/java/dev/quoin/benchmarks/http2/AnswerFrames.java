@@ -26,7 +26,7 @@ final class AnswerFrames extends Http2FrameAdapter {
         int bytes = data.readableBytes();
         connection.data(stream, data, padding);
         if (last) {
-            connection.ended(stream, GrpcStatus.unknown("the answer ended without a status"));
+            connection.ended(stream, GrpcStatus.unknown("the response ended without a status"));
         }
         return bytes + padding;
     }
@@ -54,7 +54,7 @@ final class AnswerFrames extends Http2FrameAdapter {
     private static GrpcStatus status(Http2Headers trailers) {
         CharSequence code = trailers.get(STATUS);
         if (code == null) {
-            return GrpcStatus.unknown("the answer has no status; HTTP status " + trailers.status());
+            return GrpcStatus.unknown("the response has no status; HTTP status " + trailers.status());
         }
         if (code.length() == 1 && code.charAt(0) == '0') {
             return GrpcStatus.OK;

@@ -181,7 +181,7 @@ public final class LoadGenerator implements AutoCloseable {
         try {
             Duration most = time.plus(PATIENCE);
             if (!phase.running().await(most.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException(phase.running().getCount() + " requests had no answer after "
+                throw new IOException(phase.running().getCount() + " requests had no response after "
                         + PATIENCE.toSeconds() + " seconds");
             }
             if (lost.isDone()) {

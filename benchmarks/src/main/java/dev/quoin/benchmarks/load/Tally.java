@@ -37,7 +37,7 @@ final class Tally {
     }
 
     void shortAnswer(long bytes, long least, long now) {
-        error("an answer of " + bytes + " bytes, where at least " + least + " were due");
+        error("a response of " + bytes + " bytes; expected at least " + least);
         lastAnswerNanos = now;
     }
 

@@ -75,7 +75,7 @@ final class WatchAnswer {
         switch (type) {
             case VARINT -> varint(in);
             case LENGTH_DELIMITED -> in.skipBytes((int) varint(in));
-            default -> throw new IllegalStateException("a watch's answer has a field of type " + type);
+            default -> throw new IllegalStateException("a watch response has a field of type " + type);
         }
     }
 

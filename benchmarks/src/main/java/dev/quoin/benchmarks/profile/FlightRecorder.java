@@ -41,7 +41,7 @@ public final class FlightRecorder {
     /** Records while a load runs. */
     public CpuProfile during(String title, Load load) throws IOException {
         if (!isJvm(pid)) {
-            throw new IOException("process " + pid + " is no JVM of this user");
+            throw new IOException("process " + pid + " is not a JVM owned by this user");
         }
         Path folder = Files.createTempDirectory("quoin-bench-profile-");
         Path file = folder.resolve("recording.jfr");

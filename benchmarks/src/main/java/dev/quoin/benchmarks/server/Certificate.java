@@ -43,7 +43,7 @@ record Certificate(Path certificate, Path key) {
                             "PRIVATE KEY",
                             keys.getKey(ALIAS, PASSWORD.toCharArray()).getEncoded()));
         } catch (GeneralSecurityException | IOException e) {
-            throw new IOException("keytool made no certificate: " + said.strip(), e);
+            throw new IOException("keytool failed to create a certificate: " + said.strip(), e);
         }
     }
 

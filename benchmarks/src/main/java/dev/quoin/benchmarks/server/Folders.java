@@ -52,7 +52,7 @@ public final class Folders {
                 .start();
         String text = new String(du.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (text.isBlank()) {
-            throw new IOException("du said nothing about " + folder);
+            throw new IOException("du printed no size for " + folder);
         }
         return Long.parseLong(text.split("\\s+", 2)[0]);
     }

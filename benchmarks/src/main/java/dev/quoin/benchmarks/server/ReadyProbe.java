@@ -42,13 +42,13 @@ public final class ReadyProbe {
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("was not waited for", e);
+                throw new IOException("was still starting when the benchmark was interrupted", e);
             }
         }
         throw new IOException(
                 process.isAlive()
-                        ? "did not answer within " + atMost.toSeconds() + " s"
-                        : "ended with exit code " + process.exitValue());
+                        ? "did not respond within " + atMost.toSeconds() + " s"
+                        : "exited with code " + process.exitValue());
     }
 
     private boolean isReady() throws IOException {
@@ -60,7 +60,7 @@ public final class ReadyProbe {
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("was not waited for", e);
+            throw new IOException("was still starting when the benchmark was interrupted", e);
         }
     }
 }

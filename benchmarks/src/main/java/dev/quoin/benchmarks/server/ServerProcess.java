@@ -97,7 +97,7 @@ public final class ServerProcess implements AutoCloseable {
                 if (!member.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                     kill();
                     throw new IOException(
-                            home.spec().label() + " did not end within " + STOP_TIMEOUT.toSeconds() + " s of SIGTERM");
+                            home.spec().label() + " did not exit within " + STOP_TIMEOUT.toSeconds() + " s of SIGTERM");
                 }
             }
         } catch (InterruptedException e) {

@@ -64,7 +64,7 @@ public final class ServerSpecs {
     private static void requireKnown(String option, Collection<String> named, Set<String> labels) {
         for (String label : named) {
             if (!labels.contains(label)) {
-                throw new IllegalArgumentException(option + " names no server that is compared: " + label);
+                throw new IllegalArgumentException(option + " names a server that is not in --compare: " + label);
             }
         }
     }
@@ -76,7 +76,7 @@ public final class ServerSpecs {
         }
         if (split < 0) {
             Path launcher = quoin.orElseThrow(() -> new IllegalArgumentException(
-                    "no Quoin to run the backend " + text + ": build it, or name its launcher with --quoin"));
+                    "no Quoin launcher for the backend " + text + ": build it, or name its launcher with --quoin"));
             List<String> all = new ArrayList<>(List.of("--backend=" + text));
             all.addAll(flags.getOrDefault(text, List.of()));
             return new ServerSpec(text, executable(launcher), all, tls.contains(text));

@@ -30,12 +30,12 @@ class BenchTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--rounds 1                                   | say which servers to measure, with either --compare or --endpoint; --help says more",
-                "--endpoint 127.0.0.1:1 --compare a=/bin/cat | say which servers to measure, with either --compare or --endpoint; --help says more",
-                "--compare a=/bin/cat --pid 1 | --pid goes with --endpoint",
-                "--endpoint 127.0.0.1:1 --cold 5 | --cold goes with --compare",
-                "--endpoint 127.0.0.1:1 --busy 5s | --busy goes with --compare",
-                "--compare a=/bin/cat --cold 5 --busy 5s | --busy and --cold do not go together: one wants an old server, one a young",
+                "--rounds 1                                   | specify the servers with either --compare or --endpoint; see --help",
+                "--endpoint 127.0.0.1:1 --compare a=/bin/cat | specify the servers with either --compare or --endpoint; see --help",
+                "--compare a=/bin/cat --pid 1 | --pid requires --endpoint",
+                "--endpoint 127.0.0.1:1 --cold 5 | --cold requires --compare",
+                "--endpoint 127.0.0.1:1 --busy 5s | --busy requires --compare",
+                "--compare a=/bin/cat --cold 5 --busy 5s | --busy and --cold cannot be combined: --cold needs a freshly started server",
                 "--endpoint nowhere                           | --endpoint is host:port, not nowhere",
                 "--endpoint 127.0.0.1:0                       | --endpoint is host:port, not 127.0.0.1:0",
                 "--endpoint https://127.0.0.1:2379            | --endpoint: TLS is not supported: https://127.0.0.1:2379",
@@ -50,13 +50,13 @@ class BenchTest {
                 "--endpoint 127.0.0.1:1 --workload watch --value-size 11 | --value-size must be at least 12 for watch, not 11",
                 "--endpoint 127.0.0.1:1 --nosuch              | Unknown option: '--nosuch'",
                 "--compare etcd=/no/such/file                 | no executable at /no/such/file",
-                "--compare rocksdb                            | no Quoin to run the backend rocksdb: build it, or name its launcher with --quoin",
+                "--compare rocksdb                            | no Quoin launcher for the backend rocksdb: build it, or name its launcher with --quoin",
                 "--compare a=/bin/cat,a=/bin/cat              | two servers are named a",
-                "--compare a=/bin/cat --baseline b            | --baseline names no server that is compared: b",
-                "--compare a=/bin/cat --server-flag b=--x     | --server-flag names no server that is compared: b",
-                "--compare a=/bin/cat --auth --without-auth b | --without-auth names no server that is compared: b",
-                "--compare a=/bin/cat --without-auth a        | --without-auth goes with --auth",
-                "--compare a=/bin/cat --tls b                 | --tls names no server that is compared: b",
+                "--compare a=/bin/cat --baseline b            | --baseline names a server that is not in --compare: b",
+                "--compare a=/bin/cat --server-flag b=--x     | --server-flag names a server that is not in --compare: b",
+                "--compare a=/bin/cat --auth --without-auth b | --without-auth names a server that is not in --compare: b",
+                "--compare a=/bin/cat --without-auth a        | --without-auth requires --auth",
+                "--compare a=/bin/cat --tls b                 | --tls names a server that is not in --compare: b",
                 "--compare a=/bin/cat --server-flag b         | --server-flag is label=flag, not b",
             })
     void rejectsInvalidOptionsWithOneLineError(String arguments, String message) {
@@ -74,7 +74,7 @@ class BenchTest {
     void reportsServerExit() {
         assertThat(run("--compare", "broken=/bin/false", "--work-dir", folder.toString()))
                 .isEqualTo(1);
-        assertThat(err.toString()).contains("bench: broken ended with exit code 1");
+        assertThat(err.toString()).contains("bench: broken exited with code 1");
         assertThat(folder).isEmptyDirectory();
     }
 

@@ -38,7 +38,7 @@ class FlightRecorderTest {
         Process cat = new ProcessBuilder("cat").start();
         try {
             assertThatThrownBy(() -> new FlightRecorder(cat.pid()).during("cat", () -> {}))
-                    .hasMessage("process " + cat.pid() + " is no JVM of this user");
+                    .hasMessage("process " + cat.pid() + " is not a JVM owned by this user");
         } finally {
             cat.destroy();
         }

@@ -75,7 +75,7 @@ class DeterminismTest {
     void getsTimeThreadsRandomnessAndFilesFromHost(Part part) {
         var inPart = noClasses().that().resideInAPackage(part.packages());
         House.check(inPart.should().accessTargetWhere(oneOf("read a clock", CLOCKS)));
-        House.check(inPart.should().accessTargetWhere(oneOf("draw from chance", CHANCE)));
+        House.check(inPart.should().accessTargetWhere(oneOf("use randomness", CHANCE)));
         House.check(inPart.should().accessTargetWhere(oneOf("start or stop threads", THREADS)));
         House.check(inPart.should().accessTargetWhere(runsOnTheCommonPool()));
         House.check(inPart.and().resideOutsideOfPackage(OFFLINE_ROOM).should().dependOnClassesThat(named(SOURCES)));
@@ -87,7 +87,7 @@ class DeterminismTest {
     }
 
     private static DescribedPredicate<JavaClass> reachOutside() {
-        return describe("do I/O, know threads, clocks or chance, or log", type -> {
+        return describe("do I/O, log, or use threads, clocks or randomness", type -> {
             String name = type.getName();
             return named(SOURCES).test(type)
                     || name.equals("java.lang.Thread")

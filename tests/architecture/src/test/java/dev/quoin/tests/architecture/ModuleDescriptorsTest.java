@@ -40,7 +40,7 @@ class ModuleDescriptorsTest {
                 .filteredOn(name -> name.startsWith("dev.quoin."))
                 .allSatisfy(name -> assertThat(Part.ofModule(name))
                         .hasValueSatisfying(other -> assertThat(part.mayKnow(other))
-                                .as("%s may know %s", part, other)
+                                .as("%s may depend on %s", part, other)
                                 .isTrue()));
     }
 

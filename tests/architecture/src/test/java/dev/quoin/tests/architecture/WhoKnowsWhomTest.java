@@ -50,7 +50,7 @@ class WhoKnowsWhomTest {
 
     private static DescribedPredicate<JavaClass> areBeyond(Part part) {
         return describe(
-                "belong to a part that " + part + " may not know",
+                "belong to a part that " + part + " must not depend on",
                 type -> Part.of(type).map(other -> !part.mayKnow(other)).orElse(false));
     }
 }

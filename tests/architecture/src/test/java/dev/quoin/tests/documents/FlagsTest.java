@@ -47,7 +47,7 @@ class FlagsTest {
         assertThat(Checkout.pages().stream()
                         .flatMap(page -> flags(page.text())
                                 .filter(flag -> !known.contains(flag))
-                                .map(flag -> page + " names " + flag + ", which is not there")))
+                                .map(flag -> page + " names " + flag + ", which does not exist")))
                 .isEmpty();
     }
 

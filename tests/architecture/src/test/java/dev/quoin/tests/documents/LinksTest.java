@@ -39,7 +39,7 @@ class LinksTest {
                                 .results()
                                 .filter(name -> !Files.exists(Checkout.ROOT.resolve(name.group())))
                                 .map(name -> Checkout.ROOT.relativize(file) + " names " + name.group()
-                                        + ", which is not there")))
+                                        + ", which does not exist")))
                 .isEmpty();
     }
 }

@@ -40,7 +40,7 @@ class ReleasedApiTest {
         String module = today.getFileName().toString().replaceFirst("jar$", "");
         assertThat(ApiComparison.breaks(released, today))
                 .as(
-                        "changes of %s* that break plugins, and the exceptions in %s: keep the old form beside the new",
+                        "changes of %s* that break plugins, and the exceptions in %s: keep the old form as well as the new one",
                         module, EXCEPTIONS)
                 .containsExactlyInAnyOrderElementsOf(exceptions(module));
     }
@@ -49,7 +49,7 @@ class ReleasedApiTest {
         List<String> changes = new ArrayList<>();
         for (String line : Files.readAllLines(EXCEPTIONS)) {
             if (line.startsWith(module)) {
-                assertThat(line).as("an exception says why").contains(": ");
+                assertThat(line).as("each exception needs a reason").contains(": ");
                 changes.add(line.substring(0, line.indexOf(": ")));
             }
         }

@@ -47,7 +47,7 @@ record ReleasedList(Path file, SortedSet<String> entries) {
                 .as("entries of %s, which -D%s=true writes", file, ADD)
                 .isNotEmpty();
         assertThat(entries.stream().filter(isThere.negate()))
-                .as("entries of %s that are gone: a list may grow, not shrink; keep the old beside the new", file)
+                .as("entries of %s that no longer exist: released names must stay; keep the old name too", file)
                 .isEmpty();
     }
 }

@@ -40,7 +40,7 @@ class AuthCompatIT {
         Ports ports = Ports.free();
         List<Observation> expected = run(script, peer, peer.server(), ports, folder.resolve("etcd"));
         assertThat(expected)
-                .as("steps that do not come to their end against etcd")
+                .as("steps that did not complete against etcd")
                 .allMatch(Observation::complete);
         List<Observation> actual = run(script, peer, ServerProgram.underTest(), ports, folder.resolve("under-test"));
         Comparison.save(expected, Path.of("target/etcdctl", name, "etcd.txt"));

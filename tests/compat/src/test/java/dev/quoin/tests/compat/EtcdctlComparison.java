@@ -31,7 +31,7 @@ final class EtcdctlComparison {
         if (expected.isEmpty()) {
             expected = run(peer.server(), "etcd");
             assertThat(expected)
-                    .as("steps that do not come to their end against etcd")
+                    .as("steps that did not complete against etcd")
                     .allMatch(Observation::complete);
             Comparison.save(expected, Path.of("target/etcdctl/etcd.txt"));
         }

@@ -69,7 +69,7 @@ class QuoinctlCompatIT {
         comparison.printTotal();
         assertThat(comparison.differences()).isEmpty();
         assertThat(expected)
-                .as("steps that do not come to their end with etcdctl")
+                .as("steps that did not complete with etcdctl")
                 .allMatch(Observation::complete);
     }
 

@@ -60,7 +60,7 @@ class CoverageTest {
         assertThat(expected.entrySet().stream()
                         .filter(one -> !evidence.shows(one.getValue()))
                         .map(Map.Entry::getKey))
-                .as("what no test uses")
+                .as("items that no test uses")
                 .isEmpty();
     }
 

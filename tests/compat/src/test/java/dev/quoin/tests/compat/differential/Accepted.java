@@ -30,17 +30,17 @@ record Accepted(Which steps, String notCompared, String reason) {
             new Accepted(
                     (step, compactions) -> step.request() instanceof TxnRequest txn && Overlap.in(txn),
                     NOT_TAKEN,
-                    "a transaction that puts a key and deletes it too is refused in every order and depth; etcd takes"
+                    "a transaction that puts a key and deletes it too is rejected in every order and depth; etcd accepts"
                             + " some"),
             new Accepted(
                     (step, compactions) -> step.request() instanceof AlarmRequest alarm && alarm.getActionValue() > 2,
                     NOT_TAKEN,
-                    "an action that no alarm has ends etcd's process; here it is answered and does nothing"),
+                    "an unknown alarm action crashes etcd; Quoin responds and does nothing"),
             new Accepted(
                     (step, compactions) -> step.request() instanceof MemberUpdateRequest update
                             && update.getPeerURLsList().stream().noneMatch(url -> url.startsWith("http")),
                     NOT_TAKEN,
-                    "the URLs of a member are looked at, and first; etcd lets a member have any text for a URL, or"
+                    "Quoin validates member URLs first; etcd accepts any text as a URL, or"
                             + " none"),
             new Accepted(
                     (step, compactions) -> step.toString().contains("keys_only: true"),
@@ -51,13 +51,13 @@ record Accepted(Which steps, String notCompared, String reason) {
                     (step, compactions) -> step.kind() == Step.Kind.COLLECT
                             && ((RangeRequest) step.request()).getSortTarget() != RangeRequest.SortTarget.KEY,
                     " (kvs|count|more).*",
-                    "etcd sorts each piece of a stream and goes on behind the last key of it, so that some keys come twice"
+                    "etcd sorts each chunk of a stream and resumes after its last key, so some keys appear twice"
                             + " and others not at all"),
             new Accepted(
                     (step, compactions) ->
                             step.request() instanceof HashKVRequest hash && compactions.contains(hash.getRevision()),
                     NOT_TAKEN,
-                    "etcd computes a hash with every compaction and goes on telling it; here only one that was asked for"
+                    "etcd computes a hash with every compaction and keeps returning it; in Quoin only a hash requested"
                             + " before the compaction is kept"));
 
     static boolean avoids(Step step, Set<Long> compactions) {

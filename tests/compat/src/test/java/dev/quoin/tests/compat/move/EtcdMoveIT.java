@@ -151,7 +151,7 @@ class EtcdMoveIT {
     private static void same(List<String> after, List<String> before) {
         for (int i = 0; i < Math.min(after.size(), before.size()); i++) {
             assertThat(after.get(i))
-                    .as("line %d, behind %s", i, before.get(Math.max(0, i - 1)))
+                    .as("line %d, after %s", i, before.get(Math.max(0, i - 1)))
                     .isEqualTo(before.get(i));
         }
         assertThat(after).hasSameSizeAs(before);

@@ -28,7 +28,7 @@ class ScriptTest {
     @Test
     void rejectsInvalidSyntax() {
         assertThatThrownBy(() -> ScriptReader.read(List.of("put a b"))).hasMessageContaining("put a b");
-        assertThatThrownBy(() -> ScriptReader.read(List.of("> put 'a"))).hasMessageContaining("without its end");
+        assertThatThrownBy(() -> ScriptReader.read(List.of("> put 'a"))).hasMessageContaining("missing closing quote");
     }
 
     @Test

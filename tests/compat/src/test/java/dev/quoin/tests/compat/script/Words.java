@@ -17,7 +17,7 @@ final class Words {
         Words reader = new Words();
         line.chars().forEach(c -> reader.accept((char) c));
         if (reader.quote != 0) {
-            throw new IllegalArgumentException("a quote without its end: " + line);
+            throw new IllegalArgumentException("missing closing quote: " + line);
         }
         reader.endWord();
         return List.copyOf(reader.words);

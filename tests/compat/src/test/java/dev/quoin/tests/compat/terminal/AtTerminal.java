@@ -96,7 +96,7 @@ final class AtTerminal implements AutoCloseable {
 
     int exitCode() throws InterruptedException {
         if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-            throw new AssertionError("it does not end:\n" + text());
+            throw new AssertionError("the command did not exit:\n" + text());
         }
         return process.exitValue();
     }

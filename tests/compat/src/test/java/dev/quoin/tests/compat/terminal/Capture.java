@@ -28,7 +28,7 @@ record Capture(String name) {
         int begin = page.indexOf(mark) + mark.length();
         int end = page.indexOf("<!-- end of " + name + " -->");
         assertThat(begin > mark.length() && end >= begin)
-                .as("the place of %s in %s", name, PAGE)
+                .as("the markers for %s in %s", name, PAGE)
                 .isTrue();
         String shown = "```\n$ " + command + "\n" + screen + "\n```\n";
         if (WRITE) {
