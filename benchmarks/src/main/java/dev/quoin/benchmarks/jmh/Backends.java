@@ -48,8 +48,10 @@ public final class Backends {
 
     private static StorageBackendProvider create(String className) {
         try {
-            return (StorageBackendProvider)
-                    Class.forName(className).getDeclaredConstructor().newInstance();
+            return Class.forName(className)
+                    .asSubclass(StorageBackendProvider.class)
+                    .getDeclaredConstructor()
+                    .newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot create " + className, e);
         }

@@ -130,7 +130,7 @@ public final class LoadGenerator implements AutoCloseable {
     }
 
     private Map<EventExecutor, Tally> tallies() {
-        Map<EventExecutor, Tally> tallies = new IdentityHashMap<>();
+        IdentityHashMap<EventExecutor, Tally> tallies = new IdentityHashMap<>();
         connections.forEach(connection -> tallies.computeIfAbsent(connection.executor(), loop -> new Tally()));
         return tallies;
     }

@@ -18,6 +18,8 @@ enum Metric {
 
     private final String title;
     private final String format;
+
+    @SuppressWarnings("ImmutableEnumChecker") // the functions are stateless
     private final Function<PhaseRow, @Nullable Double> value;
 
     Metric(String title, String format, Function<PhaseRow, @Nullable Double> value) {

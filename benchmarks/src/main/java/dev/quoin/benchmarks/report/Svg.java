@@ -64,6 +64,7 @@ final class Svg {
         return out + "</svg>\n";
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // this module does not depend on the annotation
     private void add(String format, Object... arguments) {
         out.append(String.format(Locale.ROOT, format, arguments)).append('\n');
     }

@@ -26,6 +26,7 @@ final class EtcdctlComparison {
     private final Peer peer = Peer.require();
     private final Path folder;
 
+    @SuppressWarnings("StaticAssignmentInConstructor") // caches the output of etcd for all tests
     EtcdctlComparison(Path folder) throws IOException {
         this.folder = folder;
         if (expected.isEmpty()) {

@@ -146,7 +146,7 @@ class HashKvIT {
     }
 
     private static void leased(ApiClient client, SplittableRandom random) {
-        long lease = 1 + random.nextInt(1_000_000);
+        long lease = 1L + random.nextInt(1_000_000);
         client.call(
                 EtcdMethods.LEASE_GRANT,
                 LeaseGrantRequest.newBuilder().setID(lease).setTTL(600).build(),

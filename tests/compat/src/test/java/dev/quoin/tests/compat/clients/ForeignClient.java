@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A test program under {@code tests/clients}, with the commands that build and run it in its own directory. */
+@SuppressWarnings("ImmutableEnumChecker") // all lists come from List.of
 enum ForeignClient {
     GO(List.of("go"), List.of(List.of("go", "build", "-o", "client", ".")), List.of("./client")),
     PYTHON(

@@ -20,7 +20,7 @@ final class LockRequests {
     }
 
     Step next(long head) {
-        long lease = 1 + dice.below(8);
+        long lease = 1L + dice.below(8);
         ByteString lock = ByteString.copyFromUtf8("lock" + lease);
         ByteString election = ByteString.copyFromUtf8("election" + lease);
         return switch (dice.below(6)) {

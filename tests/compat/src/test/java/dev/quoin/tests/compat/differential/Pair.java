@@ -108,10 +108,6 @@ final class Pair implements AutoCloseable {
                 || step.kind() == Step.Kind.WATCH && ((WatchRequest) step.request()).hasCancelRequest();
     }
 
-    private Optional<Difference> ask(Step step) {
-        return compare(step, expected.run(step));
-    }
-
     private Optional<Difference> compare(Step step, String answer) {
         return compare(Accepted.without(step, answer), Accepted.without(step, actual.run(step)));
     }

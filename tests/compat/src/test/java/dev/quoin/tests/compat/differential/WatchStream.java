@@ -138,7 +138,7 @@ final class WatchStream implements StreamObserver<Message>, AutoCloseable {
     }
 
     private void note(long watch, String line) {
-        log.computeIfAbsent(watch, unused -> new ArrayList<>()).add(line);
+        log.computeIfAbsent(watch, _ -> new ArrayList<>()).add(line);
     }
 
     @Override

@@ -69,7 +69,7 @@ class KubernetesIT {
             ApiserverStorage storage = new ApiserverStorage(client);
             List<Long> revisions = createAll(client);
             createdOnce(storage, revisions);
-            listed(storage, client, revisions);
+            listed(storage, revisions);
             watched(storage, client);
             changedAndDeleted(storage, revisions.get(7));
             leased(storage, client);
@@ -118,7 +118,7 @@ class KubernetesIT {
     }
 
     /** Checks that a paginated list does not see concurrent changes. */
-    private static void listed(ApiserverStorage storage, ApiClient client, List<Long> revisions) {
+    private static void listed(ApiserverStorage storage, List<Long> revisions) {
         assertThat(storage.count(PODS)).isEqualTo(OBJECTS);
         assertThat(storage.count("/registry/")).isEqualTo(OBJECTS);
         ApiserverStorage.Page first = storage.page(PODS, bytes(PODS), 0, PAGE);
