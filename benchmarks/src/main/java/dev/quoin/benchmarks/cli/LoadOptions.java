@@ -88,7 +88,7 @@ final class LoadOptions {
             names = "--busy",
             defaultValue = "0s",
             description =
-                    "load by 300 clients on 30 connections before the warm-up, so that runs with few clients get a server "
+                    "load by 300 clients on 30 connections before the warm-up, so few clients can test a server "
                             + "that has served many requests (default: ${DEFAULT-VALUE}, none)")
     Duration busy = Duration.ZERO;
 

@@ -24,7 +24,7 @@ public record GrpcStatus(int code, String message) {
         return new GrpcStatus(UNKNOWN, message);
     }
 
-    /** Whether the call succeeded. */
+    /** Returns true if the call succeeded. */
     public boolean isOk() {
         return code == 0;
     }

@@ -32,7 +32,7 @@ public final class FlightRecorder {
         void run() throws IOException;
     }
 
-    /** Whether a process is a JVM that this one can reach. */
+    /** Returns true if the process is a JVM that this user can inspect. */
     public static boolean isJvm(long pid) throws IOException {
         Path executable = Path.of("/proc/" + pid + "/exe");
         return Files.exists(executable) && executable.toRealPath().endsWith("java");

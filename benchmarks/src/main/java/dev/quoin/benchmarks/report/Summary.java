@@ -44,7 +44,7 @@ final class Summary {
                 rows(title, server).size(), rows(title, report.baseline()).size());
     }
 
-    /** How many rounds the run had. */
+    /** Returns the number of rounds in the run. */
     long rounds() {
         return report.phases().stream().mapToInt(PhaseRow::round).distinct().count();
     }

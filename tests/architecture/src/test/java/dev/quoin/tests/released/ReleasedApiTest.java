@@ -40,7 +40,7 @@ class ReleasedApiTest {
         String module = today.getFileName().toString().replaceFirst("jar$", "");
         assertThat(ApiComparison.breaks(released, today))
                 .as(
-                        "changes of %s* that break plugins, and the exceptions in %s: keep the old form as well as the new one",
+                        "changes of %s* that break plugins, and the exceptions in %s: keep the old form too",
                         module, EXCEPTIONS)
                 .containsExactlyInAnyOrderElementsOf(exceptions(module));
     }

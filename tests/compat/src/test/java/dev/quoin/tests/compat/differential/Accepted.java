@@ -30,7 +30,7 @@ record Accepted(Which steps, String notCompared, String reason) {
             new Accepted(
                     (step, compactions) -> step.request() instanceof TxnRequest txn && Overlap.in(txn),
                     NOT_TAKEN,
-                    "a transaction that puts a key and deletes it too is rejected in every order and depth; etcd accepts"
+                    "a transaction that puts a key and deletes it too is rejected in any order and depth; etcd accepts"
                             + " some"),
             new Accepted(
                     (step, compactions) -> step.request() instanceof AlarmRequest alarm && alarm.getActionValue() > 2,

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a script. The first character of a line says what it is:
+ * Reads a script. The first character of a line gives its type:
  *
  * <pre>
  * #  a remark
  * &gt; put a b          runs a command to its end
  * |  a line           its standard input; {@code |*129 x} is the line 129 times with {@code %} numbering it, {@code |@900} 900 letters
- * =  lease ([0-9a-f]+) keeps what is found in its output, here as $lease
+ * =  lease ([0-9a-f]+) captures the match from its output as $lease
  * ~2 watch a          runs a command until it has printed two lines
  * &amp;w watch -i         starts a command and calls it w
  * &lt;w watch a          types a line into w
