@@ -2,7 +2,7 @@
 # ClusterConfiguration names the image, which must be called <registry>/etcd:<tag>:
 #   etcd: { local: { imageRepository: <registry>, imageTag: <tag> } }
 #
-# A cluster with etcd changes while Kubernetes runs, one control plane node after the other: docs/migration.md has the commands.
+# An existing etcd cluster can be migrated online, one control plane node at a time. See docs/migration.md.
 #
 # For etcd 3.5, kubeadm writes --experimental-initial-corrupt-check=true and --experimental-watch-progress-notify-interval=5s
 # in place of --feature-gates and --watch-progress-notify-interval. Quoin accepts both forms.
@@ -47,7 +47,7 @@ spec:
         - --snapshot-count=10000
         - --trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt
         - --watch-progress-notify-interval=5s
-      # kubeadm writes these requests. Without a limit, Quoin uses a thirty-second of the machine's memory, and at least 1 GiB.
+      # kubeadm writes these requests. Without a limit, Quoin uses 1/32 of the machine's memory, and at least 1 GiB.
       resources:
         requests:
           cpu: 100m

@@ -1,24 +1,24 @@
 # deploy/container/Containerfile builds the image.
 image: quoin:0.1.0
 
-# An odd number. New members join by themselves. Before you lower the number, take the last members out of the cluster:
+# Use an odd number. New members join automatically. Before scaling down, remove the highest-numbered members:
 #   quoinctl member remove ID
 replicas: 3
 
-# A member uses half of the memory limit, and at least 1 GiB where seven eighths of the limit allow that. --memory in flags sets another size.
+# A member uses half of the memory limit, but at least 1 GiB if that fits in 7/8 of the limit. --memory overrides this.
 resources:
   requests: { cpu: 250m, memory: 1Gi }
   limits: { memory: 1Gi }
 
 storage:
   size: 20Gi
-  # The default class of the Kubernetes cluster where it is empty.
+  # If empty, the default storage class is used.
   className: ""
 
-# The issuer of cert-manager that signs the certificate of the members. It must set ca.crt in the secret, as one of kind CA does.
+# The cert-manager issuer that signs the members' certificate. It must set ca.crt in the secret, as a CA issuer does.
 issuer:
   name: quoin-ca
   kind: Issuer
 
-# Further flags of each member, as in --auto-compaction-retention=8h. "quoin --help all" lists them.
+# Additional flags for each member, such as --auto-compaction-retention=8h. "quoin --help all" lists them.
 flags: []

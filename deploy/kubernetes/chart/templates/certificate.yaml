@@ -1,4 +1,4 @@
-# cert-manager makes the certificate and renews it. The members load a renewed one without a restart.
+# cert-manager issues and renews the certificate. The members reload it without a restart.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

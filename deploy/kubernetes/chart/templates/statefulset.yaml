@@ -1,9 +1,9 @@
-# The members start by the script in the ConfigMap {{ .Release.Name }}-start. A member whose volume is lost gets a new one, and joins the
-# cluster again by itself. Here it is {{ .Release.Name }}-1:
+# The start script is in the ConfigMap {{ .Release.Name }}-start. A member that gets a new volume rejoins the
+# cluster automatically. For example, to replace the volume of {{ .Release.Name }}-1:
 #   kubectl delete pvc data-{{ .Release.Name }}-1 --wait=false
 #   kubectl delete pod {{ .Release.Name }}-1
-# That needs a majority of the other members. Where authentication is on, it also needs a user named {{ .Release.Name }}, after the common name of
-# the certificate, who may change members:
+# The other members must have quorum. With authentication enabled, the user {{ .Release.Name }} (the common name of
+# the certificate) must exist and be allowed to change the membership:
 #   quoinctl user add {{ .Release.Name }} --no-password
 #   quoinctl user grant-role {{ .Release.Name }} root
 apiVersion: apps/v1
@@ -13,7 +13,7 @@ metadata:
 spec:
   serviceName: {{ .Release.Name }}
   replicas: {{ .Values.replicas }}
-  # All at once: the first member is ready only when a majority runs.
+  # Start all pods in parallel, because no member is ready until a majority is running.
   podManagementPolicy: Parallel
   selector:
     matchLabels: { app: {{ .Release.Name }} }

@@ -11,7 +11,7 @@ import dev.quoin.log.kafka.client.Brokers;
 import dev.quoin.log.kafka.client.Topic;
 import java.util.List;
 
-/** The log: one thread hands records to Kafka's producer and trims, another one reads. */
+/** The Kafka log. One thread appends and trims, and another reads. */
 final class KafkaLog implements SharedLog {
     private static final int MOST_WAITING = 4096;
 

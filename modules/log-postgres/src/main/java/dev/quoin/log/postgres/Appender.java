@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Batches queued appends into one statement. Not thread-safe. */
 final class Appender {
-    /** Beyond it, larger statements save nothing. */
+    /** The size limit of a batch. Larger statements do not improve throughput. */
     private static final long ENOUGH_BYTES = 4 << 20;
 
     /**
@@ -94,7 +94,10 @@ final class Appender {
         announce(connection, new Announcement(before.table(), last));
     }
 
-    /** Uses a separate transaction, because the confirming one would notify even if its wait were interrupted. */
+    /**
+     * Notifies readers. Uses a separate transaction, because the confirming one would notify even after an interrupted
+     * wait.
+     */
     private void announce(Connection connection, Announcement durable) {
         try (PreparedStatement statement = connection.prepareStatement(announce)) {
             statement.setString(1, tuning.announce() ? durable.payload() : Announcement.UNCONFIRMED);
@@ -128,7 +131,7 @@ final class Appender {
         }
     }
 
-    /** Uses the same connection, because a new one might reach a different server. */
+    /** Confirms durability on the same connection, because a new one might reach a different server. */
     private void confirm(Connection connection) {
         try {
             durability.confirm(connection, Reason.TIMEOUT);

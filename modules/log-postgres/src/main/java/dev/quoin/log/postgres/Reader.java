@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the records after a position, blocking until at least one is durable. Not thread-safe. */
 final class Reader {
-    /** The sizes are summed up without fetching records that are kept outside of their rows. */
+    /** The read query. It sums record sizes without fetching records that are stored out of line. */
     private static final String READ = """
             SELECT position, record FROM (
               SELECT position, record, sum(octet_length(record)) OVER (ORDER BY position) AS bytes

@@ -35,9 +35,9 @@ final class Client implements AutoCloseable {
     }
 
     /**
-     * A configuration for the database of a test.
+     * Returns the configuration for a test database.
      *
-     * @param folder for the file with the password
+     * @param folder the directory for the password file
      */
     static Map<String, String> config(Path folder, String endpoints) {
         try {

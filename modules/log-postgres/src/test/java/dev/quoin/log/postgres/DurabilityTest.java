@@ -117,7 +117,7 @@ class DurabilityTest {
         }
     }
 
-    /** Each would take up one of the server's connections until a standby is back. */
+    /** Each leftover session would occupy a server connection until a standby is back. */
     @Test
     void terminatesSessionsOfBrokenConnections() {
         try (PostgresServer primary = primary(SYNCHRONOUS);

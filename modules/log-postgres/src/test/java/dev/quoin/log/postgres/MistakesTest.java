@@ -55,7 +55,7 @@ class MistakesTest {
     }
 
     @Test
-    void aDatabaseWithOneCopyIsRefused() {
+    void rejectsUnreplicatedDatabase() {
         assertRefused(with("one-copy", "false"), "synchronous_standby_names is empty", "--postgres-one-copy");
     }
 
@@ -67,20 +67,20 @@ class MistakesTest {
     }
 
     @Test
-    void anAddressWithAPasswordIsRefused() {
+    void rejectsUrlWithPassword() {
         assertRefused(
                 with("url", "jdbc:postgresql://localhost/quoin?user=me&password=secret"), "--postgres-password-file");
         assertRefused(with("url", "postgres://me:secret@localhost/quoin"), "--postgres-url");
     }
 
     @Test
-    void aMissingDatabaseAndABadTableAreNamed() {
+    void reportsMissingDatabaseAndInvalidTableName() {
         assertRefused(with("url", "jdbc:postgresql://" + server.endpoint() + "/nowhere"), "\"nowhere\"");
         assertRefused(with("table", "Quoin; --"), "--postgres-table", "Quoin; --");
     }
 
     @Test
-    void anEmptiedTableIsNotTakenForANewLog() {
+    void detectsEmptiedTable() {
         try (Client client = new Client(1, with("table", "emptied"));
                 Sql sql = new Sql(server)) {
             result(client.append(0, "a", "b"));

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The two ways to reach the members of a cluster. */
+/** The two security configurations that the tests run with. */
 enum Access {
-    /** By anybody, unencrypted. */
+    /** No authentication and no TLS. */
     OPEN {
         @Override
         Cluster found(Path folder) {
@@ -15,10 +15,10 @@ enum Access {
 
         @Override
         void enter(Visit visit) {
-            // Nobody is asked who they are.
+            // No login is needed.
         }
     },
-    /** By users who log in, over TLS. */
+    /** Password authentication over TLS. */
     GUARDED {
         @Override
         Cluster found(Path folder) {
@@ -28,17 +28,17 @@ enum Access {
         @Override
         void enter(Visit visit) {
             visit.logIn("root", Guarded.PASSWORD);
-            // A page that is left before then has no login.
+            // Navigating away before the login completes would lose the session.
             visit.button("Log out").waitFor();
         }
     };
 
     abstract Cluster found(Path folder);
 
-    /** Passes what stands between a visit and the pages. */
+    /** Logs in, if the cluster requires it. */
     abstract void enter(Visit visit);
 
-    /** Starts three members in a folder of their own. */
+    /** Starts three members in a new subdirectory. */
     Cluster start(Path parent) throws IOException {
         return found(Files.createDirectory(parent.resolve(name())));
     }

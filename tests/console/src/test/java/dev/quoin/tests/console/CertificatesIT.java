@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Over TLS, the certificate that a browser shows is a user's. */
+/** Tests authentication with a browser's client certificate. */
 class CertificatesIT {
     @TempDir
     Path folder;
@@ -28,7 +28,7 @@ class CertificatesIT {
     private final Authority authority = Authority.named("ca");
 
     @Test
-    void aCertificateLogsIn() throws IOException {
+    void logsInWithClientCertificate() throws IOException {
         assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
         Files.writeString(folder.resolve("ca.crt"), authority.pem());
         authority.certificate("member").hosts("127.0.0.1").issue().write(folder, "member");
@@ -56,7 +56,7 @@ class CertificatesIT {
         }
     }
 
-    /** Members ask for a certificate before they hear a call. */
+    /** Enables authentication, using a client certificate because the members require one. */
     private void enableUsers(Cluster cluster) throws IOException {
         SslContext tls = GrpcSslContexts.forClient()
                 .trustManager(authority.certificate())

@@ -12,14 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The Chromium of this machine: the one that {@code -Dquoin.chromium=FILE} names, otherwise one on PATH. */
+/** The installed Chromium: the file in {@code -Dquoin.chromium=FILE}, or else one on the PATH. */
 final class Chromium implements AutoCloseable {
     static final String MISSING = "no Chromium: install the package chromium, or name one by -Dquoin.chromium=FILE";
 
-    /** Longer than anything that is waited for takes on a slow machine. */
+    /** The timeout for every wait, long enough for a slow machine. */
     static final double PATIENCE_MILLIS = 30_000;
 
-    /** The headless shell draws pages as the whole browser does, but no bars and menus around them. */
+    /**
+     * Executable names in order of preference. The headless shell renders pages like the full browser, without its UI.
+     */
     private static final List<String> NAMES =
             List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
 

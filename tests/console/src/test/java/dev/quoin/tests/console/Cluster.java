@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three members with a console, called m0, m1 and m2. */
+/** A cluster of three members, m0, m1 and m2, with the console enabled. */
 final class Cluster implements AutoCloseable {
     private static final int COUNT = 3;
     private static final Duration START = Duration.ofMinutes(2);
@@ -54,9 +54,9 @@ final class Cluster implements AutoCloseable {
     }
 
     /**
-     * One whose clients speak TLS.
+     * Starts a cluster with client TLS.
      *
-     * @param settings names the certificates
+     * @param settings sets the certificate flags
      */
     static Cluster secure(Path folder, Consumer<NodeSpec> settings) {
         return new Cluster(folder, "https", settings);
@@ -66,7 +66,7 @@ final class Cluster implements AutoCloseable {
         return scheme + "://" + ports.clientEndpoint();
     }
 
-    /** Changes how the members are asked. */
+    /** Sets the factory for API clients. */
     void reachBy(Function<Ports, ApiClient> newClients) {
         clients = newClients;
     }
@@ -75,7 +75,7 @@ final class Cluster implements AutoCloseable {
         return clients.apply(specs.get(member).ports());
     }
 
-    /** Where a browser finds a member. */
+    /** Returns a member's client URL. */
     String url(int member) {
         return url(specs.get(member).ports());
     }
@@ -84,7 +84,7 @@ final class Cluster implements AutoCloseable {
         return nodes.get(member);
     }
 
-    /** Starts a member again that was killed. */
+    /** Restarts a killed member. */
     void restart(int member) {
         Node node = specs.get(member).launch();
         nodes.set(member, node);

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The cluster is looked at and looked after, and who holds what is told. */
+/** Tests the cluster overview, maintenance actions, and the pages for leases, locks and watches. */
 @ParameterizedClass
 @EnumSource(Access.class)
 class ClusterIT {
@@ -83,7 +83,7 @@ class ClusterIT {
     }
 
     @Test
-    void theFrontPageLeadsHere() {
+    void rootPageLinksToConsole() {
         visit.page().navigate(cluster.url(0) + "/");
         visit.link("The console").click();
         visit.sees("All 3 members answer.");
@@ -93,7 +93,7 @@ class ClusterIT {
     }
 
     @Test
-    void whoDoesNotAnswerIsNamed() {
+    void reportsUnreachableMember() {
         visit.sees("All 3 members answer.");
         cluster.node(2).kill();
         visit.sees("m2 does not answer.");
@@ -103,7 +103,7 @@ class ClusterIT {
     }
 
     @Test
-    void thePageGoesOnWhenItsMemberComesBack() {
+    void reconnectsAfterMemberRestart() {
         try (Visit other = new Visit(chromium, cluster.url(1)).open("cluster")) {
             access.enter(other);
             other.sees("All 3 members answer.");
@@ -115,7 +115,7 @@ class ClusterIT {
     }
 
     @Test
-    void anotherMemberIsMadeToLead() {
+    void transfersLeadership() {
         Locator button = visit.page().getByText("Let lead").first();
         String name = String.valueOf(button.getAttribute("aria-label")).replaceAll("Let (m\\d) lead", "$1");
         button.click();
@@ -126,8 +126,8 @@ class ClusterIT {
     }
 
     @Test
-    void ratesOfTheLastMinutesAreShown() {
-        // The member needs two looks at its metrics, ten seconds apart.
+    void showsRecentRates() {
+        // The member needs two metric samples, 10 seconds apart.
         visit.page()
                 .locator(".plot canvas")
                 .first()
@@ -138,7 +138,7 @@ class ClusterIT {
     }
 
     @Test
-    void anAlarmIsDisarmed() {
+    void disarmsAlarm() {
         long member = ((StatusResponse) cluster.ask(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))
                 .getHeader()
                 .getMemberId();
@@ -157,7 +157,7 @@ class ClusterIT {
     }
 
     @Test
-    void theStoreIsCompactedAndBackedUp() throws IOException {
+    void compactsStoreAndDownloadsBackup() throws IOException {
         visit.button("Compact").click();
         visit.page().getByLabel("Up to revision").fill("2");
         visit.confirm("Compact");
@@ -169,7 +169,7 @@ class ClusterIT {
     }
 
     @Test
-    void aLeaseIsRevokedWithItsKeys() {
+    void revokesLease() {
         long lease = grant();
         cluster.ask(
                 EtcdMethods.KV_PUT,
@@ -193,7 +193,7 @@ class ClusterIT {
     }
 
     @Test
-    void holdersOfLocksAreNamed() {
+    void showsLockHolders() {
         long lease = grant();
         cluster.ask(
                 EtcdMethods.LOCK_LOCK,
@@ -209,7 +209,7 @@ class ClusterIT {
     }
 
     @Test
-    void watchesOfEveryMemberAreListed() {
+    void listsWatchesOfEveryMember() {
         WatchRequest watch = WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("/app/greeting")))
                 .build();

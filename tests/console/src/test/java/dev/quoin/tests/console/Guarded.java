@@ -17,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Makes clusters that speak TLS and have one user, who is root. */
+/** Starts clusters with TLS and a single user, root. */
 final class Guarded {
     static final String PASSWORD = "r";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -51,7 +51,7 @@ final class Guarded {
         }
     }
 
-    /** Adds root, and asks everybody from then on who they are. */
+    /** Adds the root user and enables authentication. */
     static void enableUsers(Cluster cluster) {
         cluster.ask(
                 EtcdMethods.AUTH_USER_ADD,

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Keys are found, read, compared and changed. */
+/** Tests searching, reading, comparing and editing keys. */
 @ParameterizedClass
 @EnumSource(Access.class)
 class KeysIT {
@@ -89,7 +89,7 @@ class KeysIT {
         return visit.page().locator("pre.value");
     }
 
-    /** The shown value has the same label until the editor takes its place. */
+    /** Finds the editor by role, because the read-only value has the same label. */
     private Locator editor() {
         return visit.page()
                 .getByRole(
@@ -98,7 +98,7 @@ class KeysIT {
     }
 
     @Test
-    void theTreeOpensByPages() {
+    void loadsTreeInPages() {
         visit.item("/registry/").click();
         visit.item("events/").click();
         visit.item("default/").click();
@@ -110,7 +110,7 @@ class KeysIT {
     }
 
     @Test
-    void theKeyboardLeadsThroughTheTree() {
+    void navigatesTreeWithKeyboard() {
         visit.item("All keys").focus();
         visit.item("/app/").waitFor();
         visit.page().keyboard().press("ArrowDown");
@@ -124,7 +124,7 @@ class KeysIT {
     }
 
     @Test
-    void valuesAreShownInTheirForm() {
+    void detectsValueFormat() {
         visit.item("/registry/").click();
         visit.item("pods/").click();
         visit.item("default/").click();
@@ -137,9 +137,9 @@ class KeysIT {
         assertThat(value()).containsText("\"limit\": 9007199254740993");
     }
 
-    /** Whatever keys and values hold, they are text. */
+    /** Keys and values are always rendered as text, never as markup. */
     @Test
-    void badInputIsText() {
+    void rendersMarkupAndControlCharactersAsText() {
         visit.item("/app/").click();
         visit.item("<img src=x onerror=alert(1)>").click();
         assertThat(value()).hasText("<script>alert(2)</script>");
@@ -165,7 +165,7 @@ class KeysIT {
     }
 
     @Test
-    void aChangeOfSomebodyElseIsShownAndNotOverwritten() {
+    void showsConflictInsteadOfOverwriting() {
         cluster.put("/app/shared", "old");
         visit.open(address("/app/shared"));
         visit.button("Edit").click();
@@ -188,7 +188,7 @@ class KeysIT {
     }
 
     @Test
-    void aNewKeyIsPut() {
+    void createsKey() {
         visit.link("New key").click();
         visit.page()
                 .getByLabel("Key", new Page.GetByLabelOptions().setExact(true))
@@ -202,7 +202,7 @@ class KeysIT {
     }
 
     @Test
-    void twoVersionsAreCompared() {
+    void comparesTwoVersions() {
         visit.open(address("/app/config"));
         visit.page()
                 .getByText("Versions", new Page.GetByTextOptions().setExact(true))
@@ -212,7 +212,7 @@ class KeysIT {
     }
 
     @Test
-    void aPrefixIsWatchedAndExported() throws IOException {
+    void watchesAndExportsPrefix() throws IOException {
         visit.item("/app/").click();
         visit.button("Watch").click();
         visit.sees("Nothing has changed since revision");
@@ -224,9 +224,9 @@ class KeysIT {
                 .contains("\"key\":\"L2FwcC9ncmVldGluZw==\",\"value\":\"aGVsbG8=\"");
     }
 
-    /** A page of another origin can read nothing here, and change nothing. */
+    /** A page from another origin can neither read nor change data. */
     @Test
-    void aForeignPageChangesNothing() {
+    void rejectsCrossOriginRequests() {
         String call = cluster.url(0) + "/console/call/etcdserverpb.KV/DeleteRange";
         try (Page foreign = chromium.browser().newPage(new Browser.NewPageOptions().setIgnoreHTTPSErrors(true))) {
             foreign.navigate(cluster.url(1) + "/health");

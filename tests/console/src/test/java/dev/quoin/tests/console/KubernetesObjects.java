@@ -5,7 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
 import java.time.Instant;
 
-/** Objects as a kube-apiserver stores them: an envelope with the type, around a message of that type. */
+/** Builds objects as kube-apiserver stores them: a message in an envelope that names its type. */
 final class KubernetesObjects {
     private static final ByteString MAGIC = ByteString.copyFromUtf8("k8s\0");
 
@@ -16,7 +16,7 @@ final class KubernetesObjects {
         return object("v1", "Pod", name, message(2, container));
     }
 
-    /** The seat for which the parts of Kubernetes hold elections. */
+    /** Returns a leader election Lease object. */
     static ByteString lease(String name, String holder) {
         ByteString now = number(1, Instant.now().getEpochSecond());
         return object(
@@ -38,7 +38,7 @@ final class KubernetesObjects {
         return ByteString.copyFromUtf8(text);
     }
 
-    /** A message of fields that have a length: a number, then its content. */
+    /** Encodes length-delimited fields from pairs of field number and content. */
     private static ByteString message(Object... fields) {
         ByteString.Output out = ByteString.newOutput();
         CodedOutputStream coded = CodedOutputStream.newInstance(out);

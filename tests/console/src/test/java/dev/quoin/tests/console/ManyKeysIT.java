@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Somebody browses a tree of {@code -Dquoin.console.keys} keys. The test prints when the tree was first seen, and the
- * node's memory and CPU; with {@code -Dquoin.console.minutes}, also the CPU of a page that stays open.
+ * Browses a tree of {@code -Dquoin.console.keys} keys, and prints the time until it appears and the member's memory and
+ * CPU use. With {@code -Dquoin.console.minutes}, also prints the CPU use while a page stays open.
  */
 class ManyKeysIT {
     private static final int KEYS = Integer.getInteger("quoin.console.keys", 20_000);
@@ -34,7 +34,7 @@ class ManyKeysIT {
     Path folder;
 
     @Test
-    void theTreeOpensByPages() throws IOException {
+    void loadsTreeInPages() throws IOException {
         assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
         NodeSpec spec =
                 NodeSpec.of(ServerProgram.underTest(), folder.resolve("node")).flag("--console", "true");
@@ -85,7 +85,7 @@ class ManyKeysIT {
         }
     }
 
-    /** Prints what happened, with the node's memory and CPU so far, as Linux tells them. */
+    /** Prints an event with the member's resident memory and total CPU time. */
     private static void say(Node node, String event) throws IOException {
         Path process = Path.of("/proc", Long.toString(node.pid()));
         String memory = Files.exists(process)

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Takes pictures of every page in {@code target/pictures}, light and dark, wide and narrow. No page may be wider than
- * its window. {@code -Dquoin.page.write=true} puts the one that the README shows in its place.
+ * Saves screenshots of every page to {@code target/pictures}, in light and dark mode and at two widths, and checks that
+ * no page overflows its window. {@code -Dquoin.page.write=true} updates the README's screenshot.
  */
 class PicturesIT {
     private static final Path PICTURES = Path.of("target/pictures");
@@ -64,7 +64,7 @@ class PicturesIT {
         }
     }
 
-    /** Addresses, each with a text that is there once the page has its answers. */
+    /** Returns each route with a text that appears once the page has loaded. */
     private static Map<String, String> pages() {
         Map<String, String> pages = new LinkedHashMap<>();
         pages.put("cluster", "members answer");

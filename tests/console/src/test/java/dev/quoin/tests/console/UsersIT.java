@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where users are on they log in, and see what they may. */
+/** Tests logging in, and that users see only the keys and actions that they have permission for. */
 class UsersIT {
     @TempDir
     static Path folder;
@@ -106,13 +106,13 @@ class UsersIT {
     }
 
     @Test
-    void aWrongPasswordIsRefused() {
+    void rejectsWrongPassword() {
         visit.logIn("alice", "wrong");
         visit.sees("authentication failed");
     }
 
     @Test
-    void whatAUserMayNotSeeIsNotThere() {
+    void hidesForbiddenKeysAndActions() {
         visit.logIn("alice", "a");
         visit.sees("All 3 members answer.");
         assertThat(visit.link("Users")).hasCount(0);
@@ -128,7 +128,7 @@ class UsersIT {
     }
 
     @Test
-    void aTokenThatHasEndedLeadsToTheLogin() {
+    void showsLoginAfterTokenExpires() {
         visit.logIn("alice", "a");
         visit.sees("All 3 members answer.");
         visit.page().evaluate("""

@@ -12,8 +12,8 @@ import java.util.List;
 import org.assertj.core.api.Assertions;
 
 /**
- * Somebody at the console of a member. What no visit may see fails it at its end: an error of the page, a script's
- * dialogue, and a request to another host.
+ * A browser session on a member's console. Closing it fails the test if there was a page error, a script dialog or a
+ * request to another host.
  */
 final class Visit implements AutoCloseable {
     private final BrowserContext context;
@@ -57,12 +57,12 @@ final class Visit implements AutoCloseable {
         return this;
     }
 
-    /** Goes to a page by the navigation. */
+    /** Opens a page through the navigation bar. */
     void go(String title) {
         link(title).click();
     }
 
-    /** Fills in the form that asks who somebody is. */
+    /** Fills in and submits the login form. */
     void logIn(String name, String password) {
         page.getByLabel("User", new Page.GetByLabelOptions().setExact(true)).fill(name);
         page.getByLabel("Password").fill(password);
@@ -83,7 +83,7 @@ final class Visit implements AutoCloseable {
                 AriaRole.TREEITEM, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
-    /** Answers the question that is asked before a change. */
+    /** Accepts the confirmation dialog. */
     void confirm(String yes) {
         page.locator("dialog")
                 .getByRole(
@@ -92,12 +92,12 @@ final class Visit implements AutoCloseable {
                 .click();
     }
 
-    /** Waits until a text can be seen. */
+    /** Waits until a text is visible. */
     void sees(String text) {
         assertThat(page.locator("quoin-shell").getByText(text).first()).isVisible();
     }
 
-    /** Waits until what was done is told to those who listen to the page. */
+    /** Waits until a text is announced to screen readers. */
     void hears(String text) {
         assertThat(page.locator("#said")).containsText(text);
     }

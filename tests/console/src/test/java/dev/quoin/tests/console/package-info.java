@@ -1,2 +1,2 @@
-/** The console as people use it: in a browser, on a cluster of three. */
+/** Browser tests of the console on a three-member cluster. */
 package dev.quoin.tests.console;

@@ -20,7 +20,7 @@ final class Application {
         this.applied = machine.appliedIndex();
     }
 
-    /** Returns the configuration in force. */
+    /** Returns the current membership. */
     Membership membership() {
         return membership;
     }

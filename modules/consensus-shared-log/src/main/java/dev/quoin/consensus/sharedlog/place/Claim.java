@@ -9,6 +9,6 @@ import dev.quoin.consensus.sharedlog.record.Writer;
  * @param leader the process that appended the claim
  */
 public record Claim(long term, Writer leader) {
-    /** The time before the first claim. */
+    /** The placeholder that applies before the first claim. */
     public static final Claim NONE = new Claim(0, Writer.NOBODY);
 }

@@ -69,7 +69,7 @@ public final class LogKey {
         return file.path().toString();
     }
 
-    /** Returns whether this member has to encrypt what it writes, and the log has no key yet. */
+    /** Returns true if encryption is enabled but the log has no key yet. */
     public boolean isMissing() {
         return sealing.isOn() && seal == null;
     }

@@ -9,12 +9,12 @@ package dev.quoin.consensus.sharedlog.place;
  * @param members the number of founding members, whose indexes follow the initial state
  */
 public record Numbering(long founded, long index, int members) {
-    /** The numbering of a member that has not read the beginning of its log. */
+    /** Returns the numbering for a member that has not yet read the founding record. */
     public static Numbering unknown(long index) {
         return new Numbering(0, index, 0);
     }
 
-    /** Returns whether the beginning of the log is known. */
+    /** Returns true if the founding record has been read. */
     public boolean isKnown() {
         return founded > 0;
     }

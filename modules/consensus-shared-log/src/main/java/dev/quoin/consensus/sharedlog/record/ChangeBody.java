@@ -33,7 +33,7 @@ public final class ChangeBody {
         return new MemberChange(kind, member, context);
     }
 
-    /** Returns the body of the record of a change. */
+    /** Encodes a change as a record body. */
     public static byte[] encode(MemberChange change) {
         ByteBuffer out = ByteBuffer.allocate(size(change));
         put(out, change);

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The beginning of a cluster's log.
+ * The founding record, which bootstraps a cluster's log.
  *
- * @param cluster the id of the cluster
- * @param index the index of the state that all members begin with; 0 for none
- * @param term the term of that state, and of the founding members
- * @param members the members that are added to that state, each at an index of its own
+ * @param cluster the cluster ID
+ * @param index the index of the initial state of all members, or 0 if there is none
+ * @param term the term of the initial state and of the founding members
+ * @param members the members to add to the initial state, each at its own index
  */
 public record Founding(long cluster, long index, long term, List<MemberChange> members) {
     private static final int HEAD = 3 * Long.BYTES + Integer.BYTES;

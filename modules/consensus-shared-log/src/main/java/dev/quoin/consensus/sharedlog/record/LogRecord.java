@@ -35,7 +35,7 @@ public record LogRecord(RecordKind kind, Writer writer, long term, long number, 
         this(kind, writer, term, number, body, false);
     }
 
-    /** A record without a body. */
+    /** Creates a record without a body. */
     public LogRecord(RecordKind kind, Writer writer, long term, long number) {
         this(kind, writer, term, number, NOTHING);
     }

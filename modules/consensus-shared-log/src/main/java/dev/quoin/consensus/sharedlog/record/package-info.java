@@ -1,4 +1,4 @@
-/** The records that members append to the shared log. {@code docs/internals/formats.md} has every byte of them. */
+/** The records that members append to the shared log. {@code docs/internals/formats.md} specifies their encoding. */
 @NullMarked
 package dev.quoin.consensus.sharedlog.record;
 

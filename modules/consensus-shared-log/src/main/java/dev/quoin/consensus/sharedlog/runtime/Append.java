@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Records that go into the log together, and the reads that wait until they are read back. */
+/** A batch of records that are appended together, and the reads that wait until the batch is read back. */
 final class Append {
     final List<Control> controls;
     final List<Proposal> commands = new ArrayList<>();
@@ -46,7 +46,7 @@ final class Append {
         return position > 0 && position <= upTo;
     }
 
-    /** Returns the command of a number, or null when it is another append's. */
+    /** Returns the command with the given sequence number, or null if it belongs to another append. */
     @Nullable
     Proposal command(long number) {
         long at = number - first;

@@ -121,7 +121,7 @@ final class Leadership {
         asking = false;
     }
 
-    /** Claims the next term, unless that was done a moment ago. */
+    /** Claims the next term, unless this member already claimed it within the last election timeout. */
     void claim(long now) {
         long next = claim.term() + 1;
         if (claimedTerm != next || now - claimedAt > options.electionNanos()) {

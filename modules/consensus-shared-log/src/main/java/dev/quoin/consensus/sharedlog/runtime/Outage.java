@@ -44,7 +44,7 @@ final class Outage {
         return message;
     }
 
-    /** Returns one line about an outage that has lasted for some time, or an empty text. */
+    /** Returns a one-line description of an outage that has lasted longer than {@code nanos}, or an empty string. */
     String text(long nanos, long now) {
         return isLongerThan(nanos, now) ? "cannot " + what + " the shared log: " + message : "";
     }

@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Consensus on a log that is kept outside the cluster. */
+/** Provides consensus on a log that is stored outside the cluster. */
 public final class SharedLogEngineProvider implements ConsensusProvider {
     /** For {@link java.util.ServiceLoader}. */
     public SharedLogEngineProvider() {}

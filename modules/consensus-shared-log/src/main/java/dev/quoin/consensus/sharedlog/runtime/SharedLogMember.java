@@ -16,7 +16,7 @@ import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A member as the rest of the node sees it. Safe for use by any thread. */
+/** The consensus engine of one member, backed by a shared log. Thread-safe. */
 final class SharedLogMember implements ConsensusNode {
     private static final int MOST_COMMAND_BYTES = SharedLog.MAX_RECORD_BYTES - LogRecord.OVERHEAD;
 

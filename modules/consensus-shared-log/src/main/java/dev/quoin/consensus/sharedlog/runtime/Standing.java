@@ -50,7 +50,7 @@ final class Standing {
         changing = open;
     }
 
-    /** The term in which this member leads, or 0. */
+    /** Returns the term in which this member is the leader, or 0. */
     long ownTerm() {
         Lead now = lead;
         return now.leader == self.member() ? now.term : 0;

@@ -28,7 +28,7 @@ final class StateTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(StateTransfer.class);
     /** The interval between requests, in election timeouts. */
     private static final int PATIENCE = 2;
-    /** Well below the time for which {@link Trimmer} keeps the log after a request. */
+    /** The interval for repeating a request. It is well below the time for which {@link Trimmer} retains the log. */
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final ConsensusContext context;

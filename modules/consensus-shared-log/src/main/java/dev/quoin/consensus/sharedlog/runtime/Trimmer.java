@@ -28,9 +28,9 @@ final class Trimmer {
     private volatile long trimmed;
 
     /**
-     * Keeps the log from a position on for a member that receives a snapshot, or catches up after one.
+     * Retains the log from a position on, for a member that receives a snapshot or catches up after one.
      *
-     * @param smallestLag the closest that the member has come to the point up to which the log could be trimmed
+     * @param smallestLag the member's smallest lag so far behind the position up to which the log could be trimmed
      */
     private record Hold(long request, long position, long until, long smallestLag) {}
 

@@ -20,7 +20,7 @@ public final class Spool {
     private final Path file;
     /** True while a snapshot is arriving or awaits installation. */
     private final AtomicBoolean busy = new AtomicBoolean();
-    /** The snapshot that arrives, or has arrived. */
+    /** The snapshot that is being received or awaits installation. */
     private volatile @Nullable Parts parts;
 
     /** Creates a spool in the engine's directory. */
@@ -59,7 +59,7 @@ public final class Spool {
         }
     }
 
-    /** Feeds the snapshot to the state machine. When this throws, the old state stays. */
+    /** Installs the snapshot in the state machine. If this throws, the old state is unchanged. */
     public void install(SnapshotHead head, StateMachine machine) throws IOException {
         Parts whole = parts;
         if (whole == null) {

@@ -23,9 +23,9 @@ class PlaceKeeperTest {
         return new PlaceKeeper(new PlaceFile(disk, FOLDER, new MemberIdentity(7, 2)), new LogKey(disk, FOLDER, 7), 0);
     }
 
-    /** Such a member would propose a new key and write records that the others cannot read. */
+    /** A member without the key would propose a new one and write records that the others cannot read. */
     @Test
-    void aMemberWithoutTheKeyDoesNotStart() throws IOException {
+    void refusesToStartWithoutKey() throws IOException {
         disk.createDirectories(FOLDER);
         disk.settle();
         disk.setSealing(new SimSealing(new SplittableRandom(1), true, "a"));

@@ -34,7 +34,7 @@ class LogKeyTest {
     }
 
     @Test
-    void theFirstKeyIsKept() throws IOException {
+    void keepsFirstKey() throws IOException {
         LogKey key = open();
         assertThat(key.isMissing()).isTrue();
         assertThat(key.take(key.create())).isTrue();

@@ -47,7 +47,7 @@ class PlaceFileTest {
     }
 
     @Test
-    void onlyTheLastClaimBeforeADurableStateIsKept() {
+    void keepsOnlyLastClaimBeforeDurableState() {
         assertThat(place().durable(25, 20, 1).claims()).containsOnlyKeys(20L, 30L);
         assertThat(place().durable(31, 24, 1).claims()).containsOnlyKeys(30L);
     }

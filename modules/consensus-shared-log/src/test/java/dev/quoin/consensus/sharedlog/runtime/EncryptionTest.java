@@ -142,7 +142,7 @@ class EncryptionTest {
                 .hasMessageContaining("under the key b");
     }
 
-    /** Such a member never reads the record with the key. */
+    /** A member that joins from a snapshot never reads the key record. */
     @Test
     void joiningMemberReceivesKeyWithSnapshot() {
         SimMember leader = startedWith("a");
@@ -169,7 +169,7 @@ class EncryptionTest {
     private record Ignored() implements Completion<Membership> {
         @Override
         public void done(Membership membership) {
-            // The test looks at the new member.
+            // The test checks the new member instead.
         }
 
         @Override

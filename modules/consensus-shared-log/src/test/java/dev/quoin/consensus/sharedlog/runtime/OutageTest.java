@@ -37,7 +37,7 @@ class OutageTest {
     }
 
     @Test
-    void anEmptiedLogGetsNoMoreRecords() {
+    void stopsAppendingToEmptiedLog() {
         SimMember leader = started();
         log.content().loseBehind(0);
         simulation.runUntil("nobody leads", () -> leader.node().status().leaderId() == 0, SimCluster.PATIENCE);
@@ -82,7 +82,7 @@ class OutageTest {
     }
 
     @Test
-    void theLogOfAnotherClusterIsLeftAlone() throws IOException {
+    void rejectsLogOfAnotherCluster() throws IOException {
         SimMember leader = started();
         SimHost host = new SimHost(simulation, "stranger");
         Path folder = Path.of("/stranger");
@@ -135,7 +135,7 @@ class OutageTest {
 
     /** The leader appends heartbeats, and they are trimmed. */
     @Test
-    void anIdleClusterWritesLittleAndKeepsLittle() {
+    void idleClusterKeepsLogSmall() {
         started();
         cluster.members()
                 .forEach(member -> member.node().compact(member.machine().persist()));

@@ -82,9 +82,9 @@ class SeededLogTest {
         assertThat(SimCluster.commandsOf(cluster.member(2))).containsExactly("a", "b", "c", "d");
     }
 
-    /** Otherwise it would lose writes that it has acknowledged. */
+    /** Joining would lose writes that the member has acknowledged. */
     @Test
-    void aMemberWithANewerStateDoesNotJoin() throws IOException {
+    void memberWithNewerStateDoesNotJoin() throws IOException {
         moveToNewLog(member -> member.id() == 2);
         cluster.member(1).start();
         cluster.member(3).start();

@@ -22,7 +22,7 @@ class UnreadableLogTest {
     }
 
     @Test
-    void anotherMemberLeadsInstead() {
+    void replacesLeaderThatCannotReadLog() {
         cluster.members().forEach(member -> giveKey(member, false, "key " + member.id()));
         cluster.startAll();
         SimMember leader = cluster.awaitLeader();

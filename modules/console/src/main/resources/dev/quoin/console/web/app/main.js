@@ -1,4 +1,4 @@
-// Every part makes itself known by its tag; the shell shows them.
+// Each module registers its custom element, and the shell displays them.
 import "./view/cluster/page.js";
 import "./view/keys/page.js";
 import "./view/holders/leases.js";

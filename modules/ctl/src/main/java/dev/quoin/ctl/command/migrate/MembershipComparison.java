@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** Checks that all members have the same cluster ID and member list, and that at most one of them is the leader. */
 final class MembershipComparison {
-    /** A membership change or an election between two requests spoils one attempt. */
+    /** A membership change or an election between two requests can invalidate an attempt. */
     private static final int ATTEMPTS = 3;
 
     private MembershipComparison() {}

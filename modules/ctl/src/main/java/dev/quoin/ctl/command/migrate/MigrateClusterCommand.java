@@ -87,7 +87,7 @@ public final class MigrateClusterCommand {
         long end = System.nanoTime() + patience.toNanos();
         String told = "";
         while (true) {
-            // The operator acts on the lines so far.
+            // Flush before waiting, because the operator needs the commands printed so far.
             run.out().flush();
             Survey survey = before.again(run);
             boolean done =

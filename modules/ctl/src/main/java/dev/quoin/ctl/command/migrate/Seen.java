@@ -73,7 +73,7 @@ record Seen(Member member, @Nullable Program program, StatusResponse status, Str
         }
     }
 
-    /** Asks for the hash of its keys up to a revision. */
+    /** Returns the member's key-value hash at a revision. */
     HashKVResponse hash(Run run, long revision) throws TlsException, RpcException {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         try (Client client = Client.open(at(run, member))) {

@@ -92,7 +92,7 @@ record Survey(List<Seen> members) {
                 : found.stream().distinct().toList();
     }
 
-    /** Returns a line for each certificate with which members could not connect again. */
+    /** Returns a line for each peer certificate that would prevent members from reconnecting. */
     List<String> certificateFaults() {
         return members.stream()
                 .flatMap(seen -> seen.member().getPeerURLsList().stream())

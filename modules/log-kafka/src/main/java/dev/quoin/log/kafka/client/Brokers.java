@@ -26,7 +26,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * @param others additional settings from the operator's file, such as credentials and certificates
  */
 public record Brokers(List<String> servers, String client, Duration patience, Map<String, String> others) {
-    /** More than the largest record that a log takes. */
+    /** The request size limit, which exceeds the log's maximum record size. */
     private static final int MAX_REQUEST_BYTES = 17 << 20;
 
     /**
@@ -123,7 +123,7 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
         }
     }
 
-    /** A failure that names the brokers. */
+    /** Creates an exception that names the brokers. */
     public ClusterException failure(Reason reason, String what) {
         return new ClusterException(reason, "Kafka at " + String.join(",", servers) + ": " + what);
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 
-/** The operator's file of further settings, which has the secrets that no flag should hold. */
+/** Reads the operator's additional client settings, including secrets that must not appear in flags. */
 final class PropertiesFile {
     /** Settings that the log's guarantees depend on and that the file must not override. */
     private static final Set<String> OURS = Set.of(

@@ -88,7 +88,7 @@ public final class Topic implements AutoCloseable {
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw e;
             }
-            // Another member was faster.
+            // Another member created the topic first.
             examine();
         }
     }

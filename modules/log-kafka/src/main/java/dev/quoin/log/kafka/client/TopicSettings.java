@@ -14,7 +14,7 @@ record TopicSettings(int copies) {
     /** The largest record plus Kafka's overhead. */
     private static final long MESSAGE_BYTES = SharedLog.MAX_RECORD_BYTES + (64L << 10);
 
-    /** Kafka frees whole segments only; larger ones would stay long after their records were trimmed. */
+    /** The segment size. Kafka deletes only whole segments, so larger ones would keep trimmed records for too long. */
     private static final long SEGMENT_BYTES = 64L << 20;
 
     private static final Map<String, String> EXACT = Map.of(

@@ -93,7 +93,7 @@ public record Database(
         }
     }
 
-    /** A failure that names the database. */
+    /** Creates an exception that names the database. */
     public ClusterException failure(Reason reason, String what) {
         return new ClusterException(reason, "PostgreSQL at " + place + ": " + what);
     }

@@ -14,7 +14,9 @@ public final class SqlStates {
         return state == null || state.startsWith("08") || state.startsWith("57");
     }
 
-    /** Recognises a commit that has ended without its standbys. The text would depend on the server's language. */
+    /**
+     * Returns true if a commit stopped waiting for its standbys. Checks the SQLSTATE, because the text is localized.
+     */
     public static boolean isCancelledWait(SQLWarning warning) {
         return "01000".equals(warning.getSQLState());
     }

@@ -1,16 +1,15 @@
-/** @file Keys and values as text that can be looked at, whatever they hold. */
+/** @file Converts arbitrary keys and values to displayable text. */
 
 const strict = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 const encoder = new TextEncoder();
 
-// What a reader would not see, or would see in another order: control characters, marks that turn the direction of
-// writing, and characters without a width.
+// Characters that are invisible or reorder text: control characters, bidirectional marks and zero-width characters.
 const HIDDEN = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u00ad\u061c\u115f\u180e\u200b-\u200f\u2028-\u202f\u2060-\u206f\ufeff\ufff9-\ufffb]/g;
 
 /** @param {string} text */
 export const fromText = (text) => encoder.encode(text);
 
-/** The text that bytes are, or null where they are none. @param {Uint8Array} bytes @returns {string | null} */
+/** Decodes bytes as UTF-8. Returns null if they are invalid. @param {Uint8Array} bytes @returns {string | null} */
 export function asText(bytes) {
   try {
     return strict.decode(bytes);
@@ -19,8 +18,11 @@ export function asText(bytes) {
   }
 }
 
-/** Text in which everything can be seen: hidden characters and bytes that are no text appear as escapes.
- * @param {Uint8Array} bytes */
+/**
+ * Returns displayable text, with invisible characters and invalid UTF-8 shown as escapes.
+ *
+ * @param {Uint8Array} bytes
+ */
 export function visible(bytes) {
   const text = asText(bytes);
   return escaped(text ?? mixed(bytes));
@@ -31,7 +33,7 @@ export function escaped(text) {
   return text.replace(HIDDEN, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
-/** A key on one line. @param {Uint8Array} key */
+/** Formats a key on one line. @param {Uint8Array} key */
 export function name(key) {
   return visible(key).replace(/[\n\t]/g, (one) => (one === "\n" ? "\\n" : "\\t"));
 }
@@ -52,7 +54,11 @@ function mixed(bytes) {
   return text + strict.decode(bytes.subarray(from));
 }
 
-/** How many bytes the character at a place has; 0 where there is none. @param {Uint8Array} bytes @param {number} at */
+/**
+ * Returns the length of the UTF-8 sequence at an offset, or 0 if it is invalid.
+ *
+ * @param {Uint8Array} bytes @param {number} at
+ */
 function sequence(bytes, at) {
   const first = bytes[at];
   if (first < 0x80) return 1;
@@ -60,7 +66,11 @@ function sequence(bytes, at) {
   return first >= 0xc2 && first < 0xf5 && asText(bytes.subarray(at, at + length)) !== null ? length : 0;
 }
 
-/** Lines of sixteen bytes: place, hexadecimal, text. @param {Uint8Array} bytes @param {number} [most] */
+/**
+ * Formats a hex dump with 16 bytes per line: offset, hexadecimal and ASCII.
+ *
+ * @param {Uint8Array} bytes @param {number} [most]
+ */
 export function hexDump(bytes, most = 64 << 10) {
   const lines = [];
   for (let at = 0; at < Math.min(bytes.length, most); at += 16) {
@@ -82,15 +92,15 @@ export function toBase64(bytes) {
   return text;
 }
 
-/** @param {string} text @returns {Uint8Array} @throws {DOMException} where it is no base64 */
+/**  @param {string} text @returns {Uint8Array} @throws {DOMException} if the text is not valid base64 */
 export function fromBase64(text) {
   return Uint8Array.from(atob(text.replace(/\s/g, "")), (one) => one.charCodeAt(0));
 }
 
-/** A key in an address of the page. @param {Uint8Array} key */
+/** Encodes a key for use in a URL. @param {Uint8Array} key */
 export const toAddress = (key) => toBase64(key).replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, "");
 
-/** @param {string} address @returns {Uint8Array} nothing where it is no key's */
+/**  @param {string} address @returns {Uint8Array} the key, or an empty array if the encoding is invalid */
 export function fromAddress(address) {
   try {
     return fromBase64(address.replace(/-/g, "+").replace(/_/g, "/"));

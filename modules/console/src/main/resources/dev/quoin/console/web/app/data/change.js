@@ -1,17 +1,19 @@
 import { call } from "../wire/call.js";
 
-/** @file Changes of a key that nobody else has changed meanwhile. */
+/** @file Conditional updates, which fail if another client has changed the key. */
 
 const BY_MOD_REVISION = 2;
 
 /**
- * Puts a value where the key still is as it was when it was looked at.
+ * Puts a value if the key is unchanged since it was read.
  *
- * @param {Uint8Array} key @param {Uint8Array} value @param {any} seen the key as it was; null where there was none
- * @returns {Promise<{done: boolean, now: any}>} now: the key as somebody else left it, or null where it is gone
+ * @param {Uint8Array} key
+ * @param {Uint8Array} value
+ * @param {any} seen the key as it was read, or null if it did not exist
+ * @returns {Promise<{done: boolean, now: any}>} now: after a conflict, the current key, or null if it was deleted
  */
 export const put = (key, value, seen) =>
-  // A key keeps its lease. A new one has none, and the API would refuse to keep it.
+  // Keep the lease of an existing key. The API rejects ignoreLease for a new key.
   changed(key, seen, { put: { key, value, ...(seen ? { ignoreLease: true } : {}) } });
 
 /** @param {Uint8Array} key @param {any} seen */

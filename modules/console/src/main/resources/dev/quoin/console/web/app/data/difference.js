@@ -1,12 +1,14 @@
 /** @typedef {{kind: "same" | "removed" | "added", text: string}} Line */
 
-// Beyond so many changed lines a comparison would take long and tell nobody anything.
+// The limit on changed lines. A larger diff would be slow to compute and too long to read.
 const MOST_CHANGES = 600;
 
 /**
- * Compares two texts line by line, by the algorithm of Myers.
+ * Compares two texts line by line with the Myers algorithm.
  *
- * @param {string} before @param {string} after @returns {Line[] | null} null where they differ too much
+ * @param {string} before
+ * @param {string} after
+ * @returns {Line[] | null} null if too many lines differ
  */
 export function difference(before, after) {
   const a = before.split("\n");
@@ -24,7 +26,11 @@ const same = (lines) => lines.map((text) => ({ kind: "same", text }));
 
 /** @param {string[]} a @param {string[]} b @returns {Line[] | null} */
 function changes(a, b) {
-  /** For each number of changes, how far in a one gets on each diagonal. @type {Map<number, number>[]} */
+  /**
+   * For each number of edits, the furthest index in a that is reached on each diagonal.
+   *
+   * @type {Map<number, number>[]}
+   */
   const steps = [];
   let reached = new Map([[1, 0]]);
   for (let count = 0; count <= Math.min(a.length + b.length, MOST_CHANGES); count++) {
@@ -39,8 +45,11 @@ function changes(a, b) {
   return null;
 }
 
-/** Whether a diagonal is reached by an added line, and not by a removed one.
- * @param {Map<number, number>} reached @param {number} diagonal @param {number} count */
+/**
+ * Returns true if a diagonal is reached by an insertion rather than a deletion.
+ *
+ * @param {Map<number, number>} reached @param {number} diagonal @param {number} count
+ */
 function comesDown(reached, diagonal, count) {
   if (diagonal === -count || diagonal === count) return diagonal === -count;
   return (reached.get(diagonal - 1) ?? -1) < (reached.get(diagonal + 1) ?? -1);

@@ -2,20 +2,24 @@ import { stream } from "../wire/call.js";
 import { toBase64 } from "./bytes.js";
 import { hex } from "./members.js";
 
-/** @file Files that a browser keeps: the keys of a range, and a backup of the whole store. */
+/** @file Downloads: key range exports and backups of the whole store. */
 
-/** Hands a file to the browser, which asks where to keep it or knows. @param {BlobPart[]} parts @param {string} name @param {string} type */
+/**
+ * Starts a browser download of the given content.
+ *
+ * @param {BlobPart[]} parts @param {string} name @param {string} type
+ */
 export function save(parts, name, type = "application/octet-stream") {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob(parts, { type }));
   link.download = name;
   link.click();
-  // The browser reads the file when it gets to it.
+  // The browser reads the blob asynchronously, so revoke its URL later.
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
 /**
- * The keys of a range as lines of JSON, with keys and values in base64, all at one revision.
+ * Exports a key range at one revision as JSON lines, with keys and values in base64.
  *
  * @param {{key: Uint8Array, rangeEnd: Uint8Array}} range @param {AbortSignal} signal @param {(keys: number) => void} progress
  */
@@ -29,7 +33,7 @@ export async function exportKeys(range, signal, progress) {
       const lease = kv.lease ? { lease: hex(kv.lease) } : {};
       return `${JSON.stringify({ key: toBase64(kv.key), value: toBase64(kv.value), createRevision, modRevision, version, ...lease })}\n`;
     });
-    // As a Blob the browser may keep what is done on disk.
+    // A Blob lets the browser move finished parts to disk.
     parts.push(new Blob(lines));
     keys += lines.length;
     progress(keys);
@@ -38,7 +42,11 @@ export async function exportKeys(range, signal, progress) {
   return keys;
 }
 
-/** A snapshot, as "snapshot save" writes it. @param {AbortSignal} signal @param {(bytes: number) => void} progress */
+/**
+ * Downloads a snapshot in the format of "snapshot save".
+ *
+ * @param {AbortSignal} signal @param {(bytes: number) => void} progress
+ */
 export async function backup(signal, progress) {
   /** @type {BlobPart[]} */
   const parts = [];

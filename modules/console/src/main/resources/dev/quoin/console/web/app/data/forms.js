@@ -2,8 +2,11 @@ import { asText, escaped, hexDump, toBase64, visible } from "./bytes.js";
 import { laidOut } from "./json.js";
 import { kubernetes } from "./kubernetes.js";
 
-/** The forms in which a value can be looked at. Each gives a text, or null where the value has no such form.
- * @type {{id: string, title: string, show: (value: Uint8Array) => string | null}[]} */
+/**
+ * The display formats of a value. Each returns text, or null if it does not apply to the value.
+ *
+ * @type {{id: string, title: string, show: (value: Uint8Array) => string | null}[]}
+ */
 const FORMS = [
   { id: "text", title: "Text", show: visible },
   { id: "json", title: "JSON", show: (value) => escapedOr(laidOut(asText(value) ?? "")) },
@@ -15,7 +18,7 @@ const FORMS = [
 /** @param {string | null} text @param {string} [none] */
 const escapedOr = (text, none) => (text === null || text === none ? null : escaped(text));
 
-/** The form that says most about a value. @param {Uint8Array} value */
+/** Returns the most informative format for a value. @param {Uint8Array} value */
 export function best(value) {
   if (kubernetes(value)) return "kubernetes";
   const text = asText(value);
@@ -23,7 +26,11 @@ export function best(value) {
   return /^\s*[{[]/.test(text) && laidOut(text) !== null ? "json" : "text";
 }
 
-/** What was made of a value, for as long as the value is kept. @type {WeakMap<Uint8Array, Map<string, string | null>>} */
+/**
+ * Caches the formatted text of each value until the value is garbage collected.
+ *
+ * @type {WeakMap<Uint8Array, Map<string, string | null>>}
+ */
 const made = new WeakMap();
 
 /** @param {Uint8Array} value @param {typeof FORMS[number]} form */
@@ -34,10 +41,14 @@ function shown(value, { id, show }) {
   return texts.get(id) ?? null;
 }
 
-/** The forms that a value has. @param {Uint8Array} value */
+/** Returns the formats that apply to a value. @param {Uint8Array} value */
 export const formsOf = (value) => FORMS.filter((form) => shown(value, form) !== null);
 
-/** A value in a form, or as text where it has not that form. @param {Uint8Array} value @param {string} id */
+/**
+ * Formats a value, falling back to plain text if the format does not apply.
+ *
+ * @param {Uint8Array} value @param {string} id
+ */
 export function inForm(value, id) {
   const form = FORMS.find((one) => one.id === id) ?? FORMS[0];
   return shown(value, form) ?? visible(value);

@@ -4,9 +4,9 @@ import { kubernetes } from "./kubernetes.js";
 import { hex } from "./members.js";
 import { startingWith } from "./range.js";
 
-/** @file Who holds leases, locks and elections. */
+/** @file Finds the holders of leases, locks and elections. */
 
-/** So many leases are looked at for locks; a question each. */
+/** The maximum number of leases to check for locks. Each needs one request. */
 export const MOST_LEASES = 1000;
 const MOST_OBJECTS = 200;
 const AT_ONCE = 8;
@@ -15,12 +15,16 @@ const BY_CREATION = 2;
 
 /** @typedef {{id: bigint, ttl: number, granted: number, keys: Uint8Array[]}} Lease */
 
-/** The numbers of all leases. @returns {Promise<bigint[]>} */
+/** Returns the IDs of all leases. @returns {Promise<bigint[]>} */
 export async function leaseIds() {
   return (await call("leases")).leases.map((/** @type {{id: bigint}} */ lease) => lease.id);
 }
 
-/** What is known of some leases. Those that end meanwhile are left out. @param {bigint[]} ids @returns {Promise<Lease[]>} */
+/**
+ * Returns the details of the given leases, omitting those that have expired.
+ *
+ * @param {bigint[]} ids @returns {Promise<Lease[]>}
+ */
 export async function leases(ids) {
   const found = [];
   for (let at = 0; at < ids.length; at += AT_ONCE) {
@@ -32,12 +36,12 @@ export async function leases(ids) {
 
 /**
  * @typedef {{lease: bigint, ttl: number, key: Uint8Array, value: Uint8Array}} Contender
- * @typedef {{name: string, contenders: Contender[]}} Contest the first of them holds it
+ * @typedef {{name: string, contenders: Contender[]}} Contest a lock or election, held by its first contender
  */
 
 /**
- * Locks and elections as etcd's clients keep them: the key of a contender is the name, a slash and its lease, and the one
- * that was created first holds it.
+ * Finds locks and elections in the key layout of etcd's clients. Each contender has the key NAME/LEASE, and the oldest
+ * key is the holder.
  *
  * @param {Lease[]} leases @returns {Promise<Contest[]>}
  */
@@ -63,7 +67,7 @@ export async function contests(leases) {
 
 /** @typedef {{name: string, holder: string, renewed: string, seconds: number}} Seat */
 
-/** The leases of Kubernetes, by which its own parts elect their leaders. @returns {Promise<Seat[]>} */
+/** Returns the Lease objects that Kubernetes components use for leader election. @returns {Promise<Seat[]>} */
 export async function kubernetesSeats() {
   const { kvs } = await call("range", { ...startingWith(fromText("/registry/leases/")), limit: MOST_OBJECTS });
   return kvs.flatMap((/** @type {any} */ kv) => {

@@ -1,8 +1,8 @@
 /**
- * Lays JSON out over lines. Its numbers and texts stay as they are written: read and written again, a long number would
- * become another one.
+ * Pretty-prints JSON without changing its numbers and strings. Parsing and serializing would round large numbers.
  *
- * @param {string} text @returns {string | null} null where it is no JSON
+ * @param {string} text
+ * @returns {string | null} null if the text is not valid JSON
  */
 export function laidOut(text) {
   try {

@@ -3,8 +3,8 @@ import { asText, fromText, toBase64 } from "./bytes.js";
 import { beginsWith } from "./range.js";
 
 /**
- * @file Objects as a kube-apiserver stores them: an envelope that names the type, around a message of that type. What all
- * objects have in common is shown by its names, the rest by the numbers that its fields have.
+ * @file Decodes objects stored by kube-apiserver: a protobuf message in an envelope that names its type. Fields common
+ * to all objects are shown by name, and the others by field number.
  */
 
 const MAGIC = fromText("k8s\0");
@@ -35,8 +35,11 @@ const lease = {
   5: ["leaseTransitions", "int"],
 };
 
-/** The object that a value holds, ready to be shown as JSON; null where it holds none.
- * @param {Uint8Array} value @returns {any} */
+/**
+ * Returns the Kubernetes object in a value, for display as JSON, or null if there is none.
+ *
+ * @param {Uint8Array} value @returns {any}
+ */
 export function kubernetes(value) {
   if (beginsWith(value, ENCRYPTED)) return { encrypted: "by the API server, which alone has the key" };
   if (!beginsWith(value, MAGIC)) return null;
@@ -56,7 +59,11 @@ export function kubernetes(value) {
   }
 }
 
-/** Without what is not set; times and labels as people write them. @param {any} message @returns {any} */
+/**
+ * Omits unset fields, and converts timestamps and labels to their usual notation.
+ *
+ * @param {any} message @returns {any}
+ */
 function plain(message) {
   /** @type {Record<string, any>} */
   const shown = {};
@@ -80,8 +87,12 @@ function add(to, number, value, depth) {
   else to[name] = read;
 }
 
-/** A text, a message or neither: without its type only the bytes themselves tell. A text begins with no control character.
- * @param {Uint8Array} bytes @param {number} depth @returns {any} */
+/**
+ * Guesses whether a field without a schema is a string, a message or binary data. A string must not start with a
+ * control character.
+ *
+ * @param {Uint8Array} bytes @param {number} depth @returns {any}
+ */
 function guess(bytes, depth) {
   const text = asText(bytes);
   if (text !== null && !/[\u0000-\u0008\u000e-\u001f]/.test(text) && !/^[\n\t\r]/.test(text)) return text;

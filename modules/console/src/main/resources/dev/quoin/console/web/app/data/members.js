@@ -1,7 +1,7 @@
 import { Refusal, call, page } from "../wire/call.js";
 import { read } from "./metrics.js";
 
-/** @file The members of the cluster, as each tells of itself. */
+/** @file Collects the status that each member reports. */
 
 const NAMES = new Set([
   "etcd_server_is_leader",
@@ -15,17 +15,22 @@ const NAMES = new Set([
   "quoin_key_prefix_requests_total",
 ]);
 
-/** Names of members are hexadecimal wherever people see them. @param {bigint} id */
+/** Formats an ID in hexadecimal, as all tools display it. @param {bigint} id */
 export const hex = (id) => BigInt.asUintN(64, id).toString(16);
 
 /**
- * @typedef {{id: bigint, name: string, learner: boolean, here: boolean, clientUrls: string[], silent: string, leads: boolean,
- *   version: string, term: number | null, applied: number, size: number, inUse: number, quota: number,
+ * @typedef {{id: bigint, name: string, learner: boolean, here: boolean, clientUrls: string[], silent: string,
+ *   leads: boolean, version: string, term: number | null, applied: number, size: number, inUse: number, quota: number,
  *   certificates: {listener: string, until: Date}[], election: {time: Date, reason: string} | null,
- *   prefixes: {prefix: string, requests: number}[]}} Member silent: why it does not answer, or nothing
+ *   prefixes: {prefix: string, requests: number}[]}} Member
+ *   silent: the reason why the member is unreachable, or empty
  */
 
-/** Asks all members at once. @returns {Promise<{members: Member[], leader: bigint, term: number, revision: number, quota: number}>} */
+/**
+ * Queries all members concurrently.
+ *
+ * @returns {Promise<{members: Member[], leader: bigint, term: number, revision: number, quota: number}>}
+ */
 export async function cluster() {
   const [{ header, members }, status] = await Promise.all([call("members"), call("status")]);
   const here = header.memberId;
@@ -49,7 +54,11 @@ async function asked(member, here, status) {
   }
 }
 
-/** The term that another member is in; null where it tells that only to users whom it knows. @param {string} at */
+/**
+ * Returns another member's term, or null if the request fails, for example because it requires authentication.
+ *
+ * @param {string} at
+ */
 async function term(at) {
   try {
     return Number(JSON.parse(await page(`${at}status`, { method: "POST", body: "{}" })).raftTerm ?? 0);

@@ -1,6 +1,10 @@
 /** @typedef {{name: string, labels: Record<string, string>, value: number}} Series */
 
-/** Reads the text of /metrics, as far as names are wanted. @param {string} text @param {Set<string>} names @returns {Series[]} */
+/**
+ * Parses the named metrics from the text format of /metrics.
+ *
+ * @param {string} text @param {Set<string>} names @returns {Series[]}
+ */
 export function read(text, names) {
   const found = [];
   for (const line of text.split("\n")) {
@@ -17,18 +21,19 @@ export function read(text, names) {
   return found;
 }
 
-/**
- * @typedef {{times: number[], figures: Record<string, number[]>}} History what a member counted, moment by moment
- */
+/** @typedef {{times: number[], figures: Record<string, number[]>}} History a member's metric samples over time */
 
-/** How much a figure grew each second, from one moment to the next. @param {History} history @param {string} name */
+/** Returns a counter's per-second rate between consecutive samples. @param {History} history @param {string} name */
 export function rate({ times, figures }, name) {
   const counts = figures[name] ?? times.map(() => 0);
   return times.slice(1).map((time, at) => Math.max(0, counts[at + 1] - counts[at]) / ((time - times[at]) / 1000));
 }
 
-/** Below which time most observations stayed, from one moment to the next; null where there were none.
- * @param {History} history @param {string} name @param {number} share @returns {(number | null)[]} in seconds */
+/**
+ * Returns a histogram quantile for each interval between samples, or null for an interval without observations.
+ *
+ * @param {History} history @param {string} name @param {number} share @returns {(number | null)[]} in seconds
+ */
 export function quantile({ times, figures }, name, share) {
   const buckets = Object.keys(figures)
     .filter((key) => key.startsWith(`${name}_bucket `))
@@ -41,7 +46,7 @@ export function quantile({ times, figures }, name, share) {
   });
 }
 
-/** Within a bucket, observations are taken to lie evenly. @param {{bound: number, count: number}[]} buckets @param {number} wanted */
+/** Interpolates linearly within a bucket. @param {{bound: number, count: number}[]} buckets @param {number} wanted */
 function bounded(buckets, wanted) {
   const at = buckets.findIndex(({ count }) => count >= wanted);
   const before = at > 0 ? buckets[at - 1] : { bound: 0, count: 0 };

@@ -1,11 +1,11 @@
-/** @file Keys in their order: ranges of them, and which is where. */
+/** @file Key ordering and key ranges. */
 
 const FIRST = new Uint8Array([0]);
 
-/** The end of a range of all keys. */
+/** The range end of an unbounded range. */
 export const NO_END = FIRST;
 
-/** The first key behind all that begin like this. @param {Uint8Array} prefix */
+/** Returns the smallest key after all keys with the prefix. @param {Uint8Array} prefix */
 export function prefixEnd(prefix) {
   for (let at = prefix.length - 1; at >= 0; at--) {
     if (prefix[at] < 255) {
@@ -17,10 +17,10 @@ export function prefixEnd(prefix) {
   return NO_END;
 }
 
-/** The range of all keys that begin like this. @param {Uint8Array} prefix */
+/** Returns the range of all keys with the prefix. @param {Uint8Array} prefix */
 export const startingWith = (prefix) => ({ key: prefix.length ? prefix : FIRST, rangeEnd: prefixEnd(prefix) });
 
-/** The key next to one. @param {Uint8Array} key */
+/** Returns the smallest key after the given key. @param {Uint8Array} key */
 export function next(key) {
   const after = new Uint8Array(key.length + 1);
   after.set(key);
@@ -42,11 +42,14 @@ export const equal = (one, other) => one.length === other.length && compare(one,
 /** @param {Uint8Array} key @param {Uint8Array} prefix */
 export const beginsWith = (key, prefix) => key.length >= prefix.length && equal(key.subarray(0, prefix.length), prefix);
 
-/** Whether an end is that of all keys. @param {Uint8Array} end */
+/** Returns true if a range end is unbounded. @param {Uint8Array} end */
 export const isOpen = (end) => end.length === 1 && end[0] === 0;
 
-/** Whether a range holds another one; an empty end is that of a single key.
- * @param {{key: Uint8Array, rangeEnd: Uint8Array}} outer @param {{key: Uint8Array, rangeEnd: Uint8Array}} inner */
+/**
+ * Returns true if one range contains another. An empty range end denotes a single key.
+ *
+ * @param {{key: Uint8Array, rangeEnd: Uint8Array}} outer @param {{key: Uint8Array, rangeEnd: Uint8Array}} inner
+ */
 export function holds(outer, inner) {
   if (compare(outer.key, inner.key) > 0) return false;
   if (outer.rangeEnd.length === 0) return inner.rangeEnd.length === 0 && equal(outer.key, inner.key);
@@ -55,8 +58,12 @@ export function holds(outer, inner) {
   return !isOpen(inner.rangeEnd) && compare(inner.rangeEnd, outer.rangeEnd) <= 0;
 }
 
-/** What two ranges have in common. Neither is a single key. @typedef {{key: Uint8Array, rangeEnd: Uint8Array}} Range
- * @param {Range} one @param {Range} other @returns {Range} */
+/**
+ * Returns the intersection of two ranges. Neither may be a single key.
+ *
+ * @typedef {{key: Uint8Array, rangeEnd: Uint8Array}} Range
+ * @param {Range} one @param {Range} other @returns {Range}
+ */
 export function common(one, other) {
   const earlier = isOpen(other.rangeEnd) || (!isOpen(one.rangeEnd) && compare(one.rangeEnd, other.rangeEnd) <= 0);
   return {

@@ -2,12 +2,14 @@ import { stream } from "../wire/call.js";
 import { asText } from "./bytes.js";
 
 /**
- * Looks through a range for a text, in keys or in values too, and tells how far it is. The member sends as fast as the
- * page reads, so the length of a range costs time and no memory.
+ * Searches the keys of a range, and optionally the values, for a text and reports progress. The stream applies
+ * backpressure, so memory use does not grow with the range.
  *
- * @param {{key: Uint8Array, rangeEnd: Uint8Array}} range @param {string} text empty for every key
- * @param {{values: boolean, most: number, signal: AbortSignal, found: (kv: any) => void, looked: (keys: number) => void}} how
- * @returns {Promise<Uint8Array | null>} the last key that was looked at, where there is more than was wanted
+ * @param {{key: Uint8Array, rangeEnd: Uint8Array}} range
+ * @param {string} text empty to match every key
+ * @param {{values: boolean, most: number, signal: AbortSignal, found: (kv: any) => void,
+ *   looked: (keys: number) => void}} how
+ * @returns {Promise<Uint8Array | null>} the last key checked if the result limit was reached, otherwise null
  */
 export async function search(range, text, { values, most, signal, found, looked }) {
   const wanted = text.toLowerCase();

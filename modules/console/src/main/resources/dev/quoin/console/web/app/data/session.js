@@ -1,7 +1,10 @@
 import { Refusal, call, page, useToken } from "../wire/call.js";
 import { holds } from "./range.js";
 
-/** @file Who looks at the page, and what they may do. The member decides; the page leaves out what it would refuse. */
+/**
+ * @file The current user and their permissions. The member enforces permissions; the console only hides forbidden
+ * actions.
+ */
 
 const STORED = "quoin-session";
 const READ = 0;
@@ -10,13 +13,14 @@ const WRITE = 1;
 /**
  * @typedef {{key: Uint8Array, rangeEnd: Uint8Array, read: boolean, write: boolean}} Grant
  * @typedef {{name: string, by: "" | "password" | "token" | "certificate", usersOn: boolean, admin: boolean,
- *   grants: Grant[], known: boolean}} Session by: how the user is known; known: whether the grants are
+ *   grants: Grant[], known: boolean}} Session
+ *   by: the authentication method; known: whether the user's grants are known
  */
 
 /** @type {Session} */
 export let session = { name: "", by: "", usersOn: false, admin: false, grants: [], known: true };
 
-/** What was logged in with lasts as long as the tab: a page that is loaded again still has it. */
+/** Returns the login from session storage, which survives a reload and lasts until the tab is closed. */
 function stored() {
   try {
     return JSON.parse(sessionStorage.getItem(STORED) ?? "{}");
@@ -25,7 +29,7 @@ function stored() {
   }
 }
 
-/** Finds out who asks. False where somebody has to log in first. @returns {Promise<boolean>} */
+/** Identifies the current user. Returns false if a login is required. @returns {Promise<boolean>} */
 export async function recognise() {
   const { name = "", token = "" } = stored();
   useToken(token);
@@ -34,7 +38,7 @@ export async function recognise() {
     ({ enabled } = await call("authStatus"));
   } catch (error) {
     if (!token || !(error instanceof Refusal) || error.code === "SILENT") throw error;
-    // The token has ended. Without it the question is everybody's.
+    // The token has expired. Retry without it, because the auth status needs no authentication.
     logOut();
     return recognise();
   }
@@ -63,7 +67,7 @@ async function permitted(name, by) {
   try {
     ({ roles } = await call("user", { name }));
   } catch (error) {
-    // An authentication provider may vouch for users of whom the cluster has no record: then only asking tells.
+    // An authentication provider may accept users that the cluster has no record of. Their grants are unknown.
     if (error instanceof Refusal && error.message.includes("user name not found")) return { ...session, known: false };
     throw error;
   }
@@ -84,7 +88,7 @@ export async function logIn(name, password) {
   return recognise();
 }
 
-/** With a token of an authentication provider, which names the user. @param {string} token */
+/** Logs in with a token from an authentication provider. The token identifies the user. @param {string} token */
 export async function useForeignToken(token) {
   sessionStorage.setItem(STORED, JSON.stringify({ token }));
   return recognise();
@@ -95,8 +99,11 @@ export function logOut() {
   useToken("");
 }
 
-/** Whether the user may read or write a range, as far as the page can know.
- * @param {"read" | "write"} what @param {{key: Uint8Array, rangeEnd?: Uint8Array}} range */
+/**
+ * Returns true if the user may read or write a range, or if the user's grants are unknown.
+ *
+ * @param {"read" | "write"} what @param {{key: Uint8Array, rangeEnd?: Uint8Array}} range
+ */
 export function may(what, { key, rangeEnd = new Uint8Array() }) {
   return session.admin || !session.known || session.grants.some((grant) => grant[what] && holds(grant, { key, rangeEnd }));
 }

@@ -2,7 +2,7 @@ import { call } from "../wire/call.js";
 import { session } from "./session.js";
 import { beginsWith, common, compare, isOpen, next, prefixEnd, startingWith } from "./range.js";
 
-/** @file The tree of keys: what lies between two slashes is a folder. */
+/** @file The key tree, in which slashes separate folders. */
 
 const SLASH = 47;
 const PAGE = 100;
@@ -10,17 +10,17 @@ const KEYS_AT_ONCE = 100;
 const NOTHING = new Uint8Array();
 
 /**
- * A folder or a key. A folder's key ends with its slash, and its range holds what the user may see of it.
+ * A folder or a key. A folder's key ends with a slash, and its range is limited to the keys that the user may read.
  *
  * @typedef {{folder: boolean, key: Uint8Array, range: import("./range.js").Range, depth: number, open: boolean,
- *   below: Node[], rest: Uint8Array | null}} Node depth: how much of the key belongs to the folders above; rest: where the
- *   next page begins, if there is one
+ *   below: Node[], rest: Uint8Array | null}} Node
+ *   depth: the length of the parent folders' prefix; rest: the first key of the next page, or null
  */
 
 /** @param {boolean} folder @param {Uint8Array} key @param {import("./range.js").Range} range @param {number} depth @returns {Node} */
 const node = (folder, key, range, depth) => ({ folder, key, range, depth, open: false, below: [], rest: range.key });
 
-/** What the tree begins with: everything, or what the user may read. @returns {Node[]} */
+/** Returns the roots of the tree: all keys, or each range that the user may read. @returns {Node[]} */
 export function roots() {
   if (session.admin || !session.known) return [node(true, NOTHING, startingWith(NOTHING), 0)];
   return session.grants
@@ -29,14 +29,14 @@ export function roots() {
 }
 
 /**
- * Adds the next page of what lies right below a folder. A folder in it costs one question however much it holds: the next
- * question begins behind it. So a tree of a million keys opens without sending them.
+ * Loads the next page of a folder's children. A subfolder costs at most one request regardless of its size, because the
+ * next request starts after it. A tree with a million keys therefore opens without loading them all.
  *
  * @param {Node} folder
  */
 export async function more(folder) {
   const { range, below } = folder;
-  // What a user may read need not begin behind a slash: then its folders have their whole names.
+  // A permitted range need not be aligned with a slash. In that case, show the full names of its folders.
   const whole = folder.key.at(-1) !== SLASH || isOpen(range.rangeEnd) || compare(range.rangeEnd, prefixEnd(folder.key)) > 0;
   const depth = whole ? 0 : folder.key.length;
   const most = below.length + PAGE;
@@ -51,8 +51,11 @@ export async function more(folder) {
   }
 }
 
-/** The folder or the key below a prefix that a key belongs to. A slash at its very beginning names no folder.
- * @param {Uint8Array} key @param {number} depth @param {import("./range.js").Range} range */
+/**
+ * Returns the child folder or leaf that a key belongs to. A leading slash does not create a folder.
+ *
+ * @param {Uint8Array} key @param {number} depth @param {import("./range.js").Range} range
+ */
 function entry(key, depth, range) {
   const slash = key.indexOf(SLASH, depth || 1);
   if (slash < 0) return node(false, key, range, depth);
@@ -60,7 +63,7 @@ function entry(key, depth, range) {
   return node(true, folder, common(range, startingWith(folder)), depth);
 }
 
-/** How many keys a range holds. @param {import("./range.js").Range} range @returns {Promise<number>} */
+/** Returns the number of keys in a range. @param {import("./range.js").Range} range @returns {Promise<number>} */
 export async function count(range) {
   return (await call("range", { ...range, countOnly: true })).count;
 }

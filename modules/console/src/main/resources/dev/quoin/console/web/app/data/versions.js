@@ -1,10 +1,12 @@
 import { Refusal, call } from "../wire/call.js";
 
 /**
- * Goes back through the versions of a key, the newest first, from before a revision.
+ * Returns the versions of a key before a revision, newest first.
  *
- * @param {Uint8Array} key @param {number} before @param {number} most
- * @returns {Promise<{versions: any[], end: "" | "created" | "compacted"}>} end: why there are no older ones
+ * @param {Uint8Array} key
+ * @param {number} before
+ * @param {number} most
+ * @returns {Promise<{versions: any[], end: "" | "created" | "compacted"}>} end: why there are no older versions
  */
 export async function versions(key, before, most) {
   const found = [];

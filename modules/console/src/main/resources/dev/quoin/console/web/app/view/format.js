@@ -1,4 +1,4 @@
-/** @file Numbers, sizes and times as people read them. */
+/** @file Formats numbers, sizes and times for display. */
 
 const numbers = new Intl.NumberFormat("en");
 const rough = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
@@ -40,7 +40,7 @@ export function moment(time) {
   return `${at.slice(0, 10)} ${at.slice(11, 19)} UTC`;
 }
 
-/** How long ago something was, or how far it is ahead. @param {Date} time */
+/** Formats a time relative to now. @param {Date} time */
 export function distance(time) {
   const seconds = (time.getTime() - Date.now()) / 1000;
   return seconds > 0 ? `in ${duration(seconds)}` : `${duration(-seconds)} ago`;

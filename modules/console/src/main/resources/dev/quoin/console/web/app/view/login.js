@@ -1,7 +1,7 @@
 import { logIn, useForeignToken } from "../data/session.js";
 import { Part, define, html, nothing } from "./part.js";
 
-/** Asks for a user. Tells the parts around it by the event "entered". */
+/** The login form. Fires "entered" after a successful login. */
 class Login extends Part {
   busy = false;
 

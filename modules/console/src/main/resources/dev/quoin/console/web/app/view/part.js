@@ -4,19 +4,19 @@ import { Refusal } from "../wire/call.js";
 export { html, nothing };
 
 /**
- * A part of the page: draws itself when something has changed, and stops what it does when it is no longer shown. It is an
- * element, so names such as "remove" and "before" are taken.
+ * The base class of components. A component redraws after changes and cancels its work when it is removed. It extends
+ * HTMLElement, so subclasses must avoid names such as "remove" and "before".
  */
 export class Part extends HTMLElement {
   #due = false;
   #shown = new AbortController();
 
-  /** What went wrong when the part last looked at something; gone when that goes well again. */
+  /** The error from the last refresh. It is cleared by the next successful refresh. */
   problem = "";
-  /** What went wrong with something that the user did; stays until the user does something else. */
+  /** The error from the last user action. It remains until the next action. */
   failure = "";
 
-  /** Ends when the part is no longer shown. */
+  /** Returns a signal that is aborted when the component is removed. */
   get signal() {
     return this.#shown.signal;
   }
@@ -31,15 +31,15 @@ export class Part extends HTMLElement {
     this.#shown.abort();
   }
 
-  /** Is called when the part comes to be shown. */
+  /** Called when the component is added to the page. */
   begin() {}
 
-  /** @returns {unknown} what is to be seen */
+  /** @returns {unknown} the content to render */
   draw() {
     return nothing;
   }
 
-  /** Is called when it can be seen. */
+  /** Called after each render. */
   drawn() {}
 
   redraw() {
@@ -53,13 +53,18 @@ export class Part extends HTMLElement {
     });
   }
 
-  /** Does what the user wants. @param {() => unknown} task */
+  /** Runs a user action. @param {() => unknown} task */
   act(task) {
     return this.attempt(task, "failure");
   }
 
-  /** Does something, and keeps what went wrong.
-   * @param {() => unknown} task @param {"problem" | "failure"} place @returns {Promise<boolean>} whether it went well */
+  /**
+   * Runs a task and stores its error, if any.
+   *
+   * @param {() => unknown} task
+   * @param {"problem" | "failure"} place the field that stores the error
+   * @returns {Promise<boolean>} true on success
+   */
   async attempt(task, place = "problem") {
     try {
       await task();
@@ -75,7 +80,7 @@ export class Part extends HTMLElement {
     }
   }
 
-  /** Does something again and again, as long as somebody can see it. @param {number} seconds @param {() => unknown} task */
+  /** Runs a task periodically while the component is visible. @param {number} seconds @param {() => unknown} task */
   async repeat(seconds, task) {
     const { signal } = this;
     while (!signal.aborted) {
@@ -84,7 +89,7 @@ export class Part extends HTMLElement {
     }
   }
 
-  /** What went wrong, told at once to those who listen. */
+  /** Renders the current error as an alert, which screen readers announce immediately. */
   get trouble() {
     const text = this.failure || this.problem;
     return text ? html`<p class="problem" role="alert">${text}</p>` : nothing;
@@ -105,10 +110,11 @@ function pause(seconds, signal) {
 }
 
 /**
- * Makes a part known by its tag.
+ * Registers a component as a custom element.
  *
- * @param {string} tag @param {typeof Part} type
- * @param {string[]} given properties that others set; after a change "changed" is called, and the part drawn anew
+ * @param {string} tag
+ * @param {typeof Part} type
+ * @param {string[]} given the input properties; changing one calls "changed" and redraws the component
  */
 export function define(tag, type, ...given) {
   for (const name of given) {

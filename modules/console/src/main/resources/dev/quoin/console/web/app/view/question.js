@@ -1,12 +1,12 @@
 import { html, nothing, render } from "../library/lit-html.js";
 
 /**
- * Asks before something is changed. The browser's own dialogue keeps the keyboard inside it, and Escape says no.
+ * Shows a confirmation dialog. The native dialog element traps keyboard focus, and Escape cancels it.
  *
  * @param {{title: string, text: unknown, yes: string, danger?: boolean,
- *   word?: {label: string, expected?: string, value?: string}}} question word: what has to be typed, and which word if
- *   only one will do
- * @returns {Promise<string | null>} what was typed, or an empty text; null for no
+ *   word?: {label: string, expected?: string, value?: string}}} question
+ *   word: an input field, with the required text if only one is accepted
+ * @returns {Promise<string | null>} the entered text, which may be empty, or null if the user canceled
  */
 export function question({ title, text, yes, danger = false, word }) {
   const before = /** @type {HTMLElement | null} */ (document.activeElement);
@@ -43,7 +43,7 @@ export function question({ title, text, yes, danger = false, word }) {
   });
 }
 
-/** Tells what was done, also to those who listen to the page. @param {string} text */
+/** Announces the result of an action, including to screen readers. @param {string} text */
 export function say(text) {
   const line = document.querySelector("#said");
   if (line) line.textContent = text;

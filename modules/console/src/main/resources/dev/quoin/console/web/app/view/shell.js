@@ -2,7 +2,7 @@ import { logOut, recognise, session } from "../data/session.js";
 import { news } from "../wire/call.js";
 import { Part, define, html, nothing } from "./part.js";
 
-/** The pages: address, title, who sees it, and what it shows. */
+/** The pages, each with its route, title, visibility to non-admin users and content. */
 const PAGES = [
   { at: "cluster", title: "Cluster", all: true, show: () => html`<quoin-cluster></quoin-cluster>` },
   { at: "keys", title: "Keys", all: true, show: (/** @type {string} */ rest) => html`<quoin-keys .address=${rest}></quoin-keys>` },
@@ -12,7 +12,7 @@ const PAGES = [
   { at: "users", title: "Users", all: false, show: () => html`<quoin-users></quoin-users>` },
 ];
 
-/** The frame around all pages: who is here, where one can go, and whether the member answers. */
+/** The layout around all pages: the current user, the navigation and the connection status. */
 class Shell extends Part {
   /** @type {"starting" | "strange" | "known"} */
   state = "starting";
@@ -28,7 +28,7 @@ class Shell extends Part {
     this.start(false);
   }
 
-  /** @param {boolean} ended whether somebody was logged in until now */
+  /** @param {boolean} ended whether a user was logged in until now */
   async start(ended) {
     this.ended = ended && session.usersOn;
     this.state = "starting";
@@ -45,7 +45,7 @@ class Shell extends Part {
     this.redraw();
   }
 
-  /** Another page: its heading is where a reader of the screen goes on. */
+  /** Shows another page and focuses its heading, so that screen readers continue there. */
   go() {
     this.redraw();
     setTimeout(() => {
@@ -97,7 +97,11 @@ class Shell extends Part {
     return html`<quoin-login .ended=${this.ended} @entered=${() => this.start(false)}></quoin-login>`;
   }
 
-  /** The address says which page is shown, so a link within the page cannot change it. @param {Event} event */
+  /**
+   * Focuses the main content. A plain anchor link would change the URL fragment, which selects the page.
+   *
+   * @param {Event} event
+   */
   skip(event) {
     event.preventDefault();
     document.getElementById("main")?.focus();

@@ -8,7 +8,7 @@ const WRITE = 1;
 
 /** @typedef {{key: Uint8Array, rangeEnd: Uint8Array, type: number}} Permission */
 
-/** Users with their roles, and roles with what they permit. */
+/** Shows users with their roles, and roles with their permissions. */
 class Users extends Part {
   /** @type {{name: string, roles: string[]}[] | null} */
   users = null;

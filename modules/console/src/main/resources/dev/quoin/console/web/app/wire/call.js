@@ -1,7 +1,7 @@
 import { decode, encode } from "./protobuf.js";
 import { METHODS } from "./messages.js";
 
-/** An answer that is an error: of the API with its code, or SILENT where this member did not answer at all. */
+/** An API error with its status code, or with the code SILENT if this member did not respond. */
 export class Refusal extends Error {
   /** @param {string} code @param {string} text */
   constructor(code, text) {
@@ -10,18 +10,21 @@ export class Refusal extends Error {
   }
 }
 
-/** Tells the page that the session is over, and whether this member answers. */
+/** Emits events if the session expires, and whenever this member responds or fails to respond. */
 export const news = new EventTarget();
 
 let token = "";
 
-/** The token that goes with every request from now on; empty for none. @param {string} next */
+/** Sets the token for all later requests. An empty string removes it. @param {string} next */
 export function useToken(next) {
   token = next;
 }
 
-/** Asks this member for something below the console's address. The header shows that no other page asks.
- * @param {string} path @param {RequestInit} [options] */
+/**
+ * Sends a request to a path relative to the console. The custom header proves that it is not a cross-site request.
+ *
+ * @param {string} path @param {RequestInit} [options]
+ */
 export async function ask(path, options = {}) {
   /** @type {Record<string, string>} */
   const headers = { "X-Quoin-Console": "1" };
@@ -38,8 +41,12 @@ export async function ask(path, options = {}) {
   return response;
 }
 
-/** What another member refuses says nothing about the session here: a certificate counts where it is shown.
- * @param {Response} response @param {string} path @returns {Promise<Refusal>} */
+/**
+ * Converts an error response. An error from another member does not end the session, because a client certificate
+ * authenticates the user only to this member.
+ *
+ * @param {Response} response @param {string} path @returns {Promise<Refusal>}
+ */
 async function refusal(response, path) {
   const code = response.headers.get("X-Quoin-Code") ?? `HTTP_${response.status}`;
   const text = (await response.text()).trim();
@@ -50,8 +57,13 @@ async function refusal(response, path) {
   return new Refusal(code, text.replace(/^etcdserver: /, ""));
 }
 
-/** Calls a method with one answer.
- * @param {keyof typeof METHODS} name @param {any} [request] @param {string} [path] where it is asked for, if not here */
+/**
+ * Calls a unary method.
+ *
+ * @param {keyof typeof METHODS} name
+ * @param {any} [request]
+ * @param {string} [path] the proxy path, if the call is for another member
+ */
 export async function call(name, request = {}, path) {
   const [method, question, answer] = METHODS[name];
   const place = path ?? `call/${method}`;
@@ -60,9 +72,12 @@ export async function call(name, request = {}, path) {
   return decode(answer, new Uint8Array(await response.arrayBuffer()));
 }
 
-/** Reads a stream to its end, or until the signal says to stop; then the member ends it too.
+/**
+ * Reads a stream until it ends or the signal is aborted, which also closes it on the member.
+ *
  * @param {keyof typeof METHODS} name @param {any} request @param {AbortSignal} [signal]
- * @returns {AsyncGenerator<any>} */
+ * @returns {AsyncGenerator<any>}
+ */
 export async function* stream(name, request, signal) {
   const [method, question, answer] = METHODS[name];
   const opened = await ask(`open/${method}`, { method: "POST", body: /** @type {any} */ (encode(question, request)) });
@@ -90,8 +105,11 @@ export async function* stream(name, request, signal) {
   }
 }
 
-/** The text of a page of this or another member.
- * @param {string} path @param {RequestInit} [options] */
+/**
+ * Fetches the text of an endpoint of this or another member.
+ *
+ * @param {string} path @param {RequestInit} [options]
+ */
 export async function page(path, options) {
   const response = await ask(path, options);
   if (!response.ok) throw await refusal(response, path);

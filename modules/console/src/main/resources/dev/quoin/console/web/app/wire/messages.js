@@ -1,6 +1,6 @@
 /** @import { Schema } from "./protobuf.js" */
 
-// The messages of the API, as far as the page asks and shows them.
+// Schemas of the API messages, limited to the fields that the console uses.
 
 const permission = { 1: ["type", "int"], 2: ["key", "bytes"], 3: ["rangeEnd", "bytes"] };
 const keyValue = {
@@ -52,8 +52,11 @@ const LEASE = "etcdserverpb.Lease/";
 const MAINTENANCE = "etcdserverpb.Maintenance/";
 const AUTH = "etcdserverpb.Auth/";
 
-/** Methods by the names that the page has for them: path, request, response.
- * @type {{[name: string]: [string, Schema, Schema]}} */
+/**
+ * The path, request schema and response schema of each method, by its short name.
+ *
+ * @type {{[name: string]: [string, Schema, Schema]}}
+ */
 export const METHODS = {
   range: [KV + "Range", range, ranged],
   rangeStream: [KV + "RangeStream", range, { 1: ["part", ranged] }],

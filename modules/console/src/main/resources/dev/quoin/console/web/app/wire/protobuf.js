@@ -1,9 +1,7 @@
 /**
- * Messages of the API as they are encoded. A schema says by number what the fields of a message are: a name, a type,
- * and "many" for a list.
- *
- * Types: bytes, string, bool; int for numbers below 2^53, such as revisions; id for 64 bits that only name something, as
- * a BigInt; or the schema of another message.
+ * A minimal protobuf codec. A schema maps each field number to a name, a type and, for a repeated field, "many". The
+ * types are bytes, string, bool, int (numbers below 2^53, such as revisions), id (64-bit IDs, as BigInt), or the schema
+ * of a nested message.
  *
  * @typedef {"bytes" | "string" | "bool" | "int" | "id"} Scalar
  * @typedef {{[number: number]: [string, Scalar | Schema, "many"?]}} Schema
@@ -18,8 +16,11 @@ const text = new TextEncoder();
 const strings = new TextDecoder();
 const NOTHING = new Uint8Array();
 
-/** Encodes what is set, zeros too: in a comparison it matters that a number is there.
- * @param {Schema} schema @param {any} message @returns {Uint8Array} */
+/**
+ * Encodes all fields that are set, including zeros, because a comparison depends on the field's presence.
+ *
+ * @param {Schema} schema @param {any} message @returns {Uint8Array}
+ */
 export function encode(schema, message) {
   /** @type {(number | Uint8Array)[]} */
   const parts = [];
@@ -71,8 +72,11 @@ function joined(parts) {
   return all;
 }
 
-/** Decodes a message. Fields that it lacks have their default: nothing, an empty list, or null for a message.
- * @param {Schema} schema @param {Uint8Array} bytes @returns {any} */
+/**
+ * Decodes a message. Missing fields get their default: zero, empty, or null for a message.
+ *
+ * @param {Schema} schema @param {Uint8Array} bytes @returns {any}
+ */
 export function decode(schema, bytes) {
   const message = defaults(schema);
   for (const [number, value] of fields(bytes)) {
@@ -108,8 +112,11 @@ function converted(type, value) {
   return type === "id" ? value : Number(BigInt.asIntN(64, value));
 }
 
-/** Every field of a message whose schema need not be known: its number, and its bits or its bytes.
- * @param {Uint8Array} bytes @returns {Generator<[number, bigint | Uint8Array]>} */
+/**
+ * Iterates over the fields of a message without a schema, yielding each field number and its raw value.
+ *
+ * @param {Uint8Array} bytes @returns {Generator<[number, bigint | Uint8Array]>}
+ */
 export function* fields(bytes) {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;

@@ -5,7 +5,7 @@ import { question, say } from "../question.js";
 
 const DEACTIVATE = 2;
 
-/** What each alarm means, and what takes away its cause. @type {Record<number, {name: string, text: string, cure: string}>} */
+/** The description and remedy of each alarm type. @type {Record<number, {name: string, text: string, cure: string}>} */
 const KINDS = {
   1: {
     name: "NOSPACE",
@@ -21,7 +21,7 @@ const KINDS = {
 
 /** @typedef {{memberId: bigint, alarm: number}} Alarm */
 
-/** The alarms that are raised. */
+/** Shows the active alarms. */
 class Alarms extends Part {
   draw() {
     const { alarms } = /** @type {{alarms: Alarm[]}} */ (/** @type {unknown} */ (this));

@@ -9,7 +9,7 @@ const COLOURS = ["--line-1", "--line-2", "--line-3"];
  * @typedef {{title: string, unit: string, times: number[], lines: {name: string, values: (number | null)[]}[]}} Data
  */
 
-/** Lines over time. Who does not see them gets the same numbers in words and as a table. */
+/** A time series chart. For screen readers, it also shows the values as text and as a table. */
 class Chart extends Part {
   /** @type {any} */
   plot = null;
@@ -74,7 +74,7 @@ class Chart extends Part {
     else this.paint(data);
   }
 
-  /** The canvas knows no style sheet, so it is made anew when colours change. @param {any} [data] */
+  /** Creates the plot. A canvas ignores style sheets, so it is recreated when the colors change. @param {any} [data] */
   paint(data = this.plot?.data) {
     const place = this.querySelector(".plot");
     if (!place || !data) return;

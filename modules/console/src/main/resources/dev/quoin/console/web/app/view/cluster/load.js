@@ -11,7 +11,7 @@ const SYNCS = "etcd_disk_wal_fsync_duration_seconds";
 
 /** @typedef {import("../../data/metrics.js").History} History */
 
-/** What members did in the last ten minutes, one of them at a time. */
+/** Shows the rates and latencies of one member over the last 10 minutes. */
 class Load extends Part {
   chosen = "";
   /** @type {History | null} */

@@ -9,7 +9,7 @@ const SOON_DAYS = 30;
 
 /** @typedef {import("../../data/members.js").Member} Member */
 
-/** The members in a table, each as it tells of itself. */
+/** Shows a table with the status that each member reports. */
 class Members extends Part {
   draw() {
     const { members } = /** @type {any} */ (this).cluster;
@@ -75,7 +75,7 @@ class Members extends Part {
       : html`<button class="plain" @click=${() => this.lead(member)} aria-label="Let ${member.name} lead">Let lead</button>`;
   }
 
-  /** Only the leader can hand over, so it is asked. @param {Member} member */
+  /** Transfers leadership. The request must go to the current leader. @param {Member} member */
   async lead(member) {
     const { members, leader } = /** @type {any} */ (this).cluster;
     const text = html`<p>Writes wait until ${member.name} leads, usually for some milliseconds.</p>`;

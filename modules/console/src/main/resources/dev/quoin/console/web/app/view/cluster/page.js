@@ -11,7 +11,7 @@ import "./upkeep.js";
 
 const SECONDS = 5;
 
-/** The cluster at a glance: who leads, who does not answer, and what needs somebody. */
+/** The cluster overview: the leader, unreachable members and active alarms. */
 class Cluster extends Part {
   /** @type {Awaited<ReturnType<typeof cluster>> | null} */
   now = null;
@@ -50,7 +50,11 @@ class Cluster extends Part {
     `;
   }
 
-  /** One sentence, told again when it changes. @param {Awaited<ReturnType<typeof cluster>>} now */
+  /**
+   * Renders a one-line status, which screen readers announce when it changes.
+   *
+   * @param {Awaited<ReturnType<typeof cluster>>} now
+   */
   summary({ members, leader }) {
     const silent = members.filter((member) => member.silent);
     const who = members.find((member) => member.id === leader)?.name;
@@ -65,7 +69,7 @@ class Cluster extends Part {
     </p>`;
   }
 
-  /** The newest election that any member began. @param {Awaited<ReturnType<typeof cluster>>} now */
+  /** Renders the latest election that any member started. @param {Awaited<ReturnType<typeof cluster>>} now */
   election({ members, term }) {
     const last = members
       .filter((member) => member.election)

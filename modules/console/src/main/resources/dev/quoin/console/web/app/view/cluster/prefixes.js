@@ -8,8 +8,8 @@ const SHOWN = 8;
 const MOST = 10_000;
 
 /**
- * The beginnings of keys that are asked for most. Members count requests when they are told to; otherwise the page can
- * watch which keys change.
+ * Shows the busiest key prefixes. It uses the members' request counters if they are enabled, and otherwise can count
+ * changes with a watch.
  */
 class Prefixes extends Part {
   /** @type {Map<string, number> | null} */

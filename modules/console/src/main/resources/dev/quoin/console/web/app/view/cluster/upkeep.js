@@ -4,7 +4,7 @@ import { number, size } from "../format.js";
 import { Part, define, html } from "../part.js";
 import { question, say } from "../question.js";
 
-/** What an operator does now and then: take a backup, forget old versions. */
+/** The maintenance tasks: backup and compaction. */
 class Upkeep extends Part {
   /** @type {AbortController | null} */
   running = null;

@@ -11,7 +11,7 @@ const PAGE = 50;
 const SECONDS = 5;
 const KEYS = 3;
 
-/** Leases with the time that they have left, and the keys that go with them. */
+/** Shows the leases with their remaining TTL and attached keys. */
 class Leases extends Part {
   /** @type {bigint[]} */
   ids = [];

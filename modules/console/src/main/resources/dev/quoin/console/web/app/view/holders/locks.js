@@ -7,7 +7,7 @@ import { Part, define, html, nothing } from "../part.js";
 
 const SECONDS = 5;
 
-/** Locks and elections: who holds them, and who waits. */
+/** Shows the holders and waiters of locks and elections. */
 class Locks extends Part {
   /** @type {import("../../data/holders.js").Contest[] | null} */
   contests = null;

@@ -9,7 +9,7 @@ const SECONDS = 5;
 
 /** @typedef {{client: string, user: string, key: Uint8Array, rangeEnd: Uint8Array, nextRevision: number, behind: boolean}} Watch */
 
-/** Who watches what, at each member. */
+/** Shows the watches on each member. */
 class Watches extends Part {
   /** @type {{name: string, total: number, watches: Watch[], silent: string}[] | null} */
   members = null;
@@ -57,7 +57,7 @@ class Watches extends Part {
   }
 }
 
-/** A range as people think of it. @param {{key: Uint8Array, rangeEnd: Uint8Array}} range */
+/** Formats a key range for display. @param {{key: Uint8Array, rangeEnd: Uint8Array}} range */
 export function range({ key, rangeEnd }) {
   if (!rangeEnd.length) return name(key);
   if (isOpen(rangeEnd)) return key.length < 2 && !key[0] ? "all keys" : `from ${name(key)}`;

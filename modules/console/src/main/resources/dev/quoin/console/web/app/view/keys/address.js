@@ -1,5 +1,8 @@
 import { toAddress } from "../../data/bytes.js";
 
-/** The address of a key, of a folder, or of the form for a new key in one.
- * @param {"key" | "folder" | "new"} kind @param {Uint8Array} key */
+/**
+ * Returns the URL of a key, a folder, or the form for a new key in a folder.
+ *
+ * @param {"key" | "folder" | "new"} kind @param {Uint8Array} key
+ */
 export const at = (kind, key) => `#/keys/${kind}/${toAddress(key)}`;

@@ -6,17 +6,21 @@ import { Part, define, html, nothing } from "../part.js";
 import { question, say } from "../question.js";
 import { lines } from "./lines.js";
 
-/** A text area would write other line ends than it got. @param {Uint8Array} value */
+/**
+ * Returns true if a value can be edited as text. A textarea would change carriage returns.
+ *
+ * @param {Uint8Array} value
+ */
 const isPlain = (value) => !/[\r\0]/.test(asText(value) ?? "\0");
 
 /**
- * Writes a value, if the key still is as it was shown. Otherwise it shows what somebody else has made of it, and lets one
- * choose. Tells by the event "done" that the value is put, and by "left" that it is not.
+ * The value editor. It saves only if the key is unchanged; otherwise it shows the conflict and lets the user choose.
+ * Fires "done" after saving and "left" after canceling.
  */
 class Edit extends Part {
-  /** The key as it was when the writing began. @type {any} */
+  /** The key as it was when editing started. @type {any} */
   base = null;
-  /** What somebody else has put there meanwhile; null where the key is gone. @type {any} */
+  /** The conflicting version from another client, or null if the key was deleted. @type {any} */
   theirs = undefined;
   mine = new Uint8Array();
   plain = true;
@@ -62,7 +66,7 @@ class Edit extends Part {
     });
   }
 
-  /** From now on theirs is what the written value takes the place of. */
+  /** Accepts the conflicting version as the new base, so that the next save overwrites it. */
   keepWriting() {
     this.base = this.theirs;
     this.theirs = undefined;

@@ -7,14 +7,14 @@ import { at } from "./address.js";
 
 const MOST = 200;
 
-/** Finds keys by how they begin, between two others, and by a text in them or in their values. */
+/** Searches keys by prefix or range, and by text in the key or value. */
 class Find extends Part {
   /** @type {Uint8Array[]} */
   found = [];
   looked = 0;
   /** @type {AbortController | null} */
   running = null;
-  /** Whether there may be more than what was found. */
+  /** True if the search stopped at the result limit. */
   cut = false;
   begun = false;
 

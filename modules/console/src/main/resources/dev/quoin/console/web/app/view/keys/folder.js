@@ -11,7 +11,7 @@ import "./live.js";
 
 const SECONDS = 5;
 
-/** All keys that begin alike: how many there are, what changes in them, and a file of them. */
+/** Shows the number of keys under a prefix, and can watch or export them. */
 class Folder extends Part {
   /** @type {number | null} */
   keys = null;

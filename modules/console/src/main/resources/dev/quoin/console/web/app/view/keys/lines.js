@@ -4,8 +4,11 @@ const AROUND = 3;
 const WORDS = { same: "", removed: "removed: ", added: "added: " };
 const SIGNS = { same: " ", removed: "-", added: "+" };
 
-/** Two texts compared: what changed, with a few lines around it.
- * @param {import("../../data/difference.js").Line[]} all */
+/**
+ * Renders a diff with a few lines of context.
+ *
+ * @param {import("../../data/difference.js").Line[]} all
+ */
 export function lines(all) {
   const near = new Set();
   all.forEach((line, at) => {

@@ -9,11 +9,11 @@ const MOST = 200;
 const DELETE = 1;
 const AGAIN_MILLIS = 1000;
 
-/** Changes as they happen, the newest first. After a break it goes on where it was, so that none is left out. */
+/** Shows live changes, newest first. After a disconnect it resumes from the next revision, so no event is lost. */
 class Live extends Part {
   /** @type {{type: number, kv: any}[]} */
   events = [];
-  /** The revision to go on with; 0 until the member watches. */
+  /** The revision to resume from, or 0 until the watch is created. */
   next = 0;
   paused = false;
 
@@ -34,7 +34,7 @@ class Live extends Part {
     const create = { ...startingWith(/** @type {any} */ (this).folder), startRevision: this.next };
     for await (const { header, created, canceled, compactRevision, cancelReason, events } of stream("watch", { create }, signal)) {
       if (canceled) {
-        // What lies before this revision cannot be told any more.
+        // Earlier events were compacted, so resume from the compact revision.
         if (compactRevision) this.next = compactRevision;
         throw new Refusal("CANCELLED", cancelReason || "changes were missed: they were compacted");
       }

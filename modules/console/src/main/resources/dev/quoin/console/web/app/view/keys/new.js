@@ -3,7 +3,7 @@ import { Part, define, html, nothing } from "../part.js";
 import { at } from "./address.js";
 import "./edit.js";
 
-/** Puts a key that is not there yet. */
+/** The form that creates a key. */
 class New extends Part {
   /** @type {Uint8Array | null} */
   key = null;

@@ -10,11 +10,11 @@ import "./value.js";
 
 const NOTHING = new Uint8Array();
 
-/** On one side where keys are found, on the other the key or the folder that was chosen. */
+/** The keys page, with the tree or search on one side and the selected key or folder on the other. */
 class Keys extends Part {
   finding = false;
 
-  /** What the address names. The same array as long as that stays the same, so that no part begins anew. */
+  /** Parses the URL. The key array is replaced only if the URL changes, so that child components are not reset. */
   changed() {
     const [kind, key = ""] = /** @type {any} */ (this).address.split("/");
     this.kind = kind;

@@ -4,13 +4,16 @@ import { more, roots } from "../../data/tree.js";
 import { Part, define, html, nothing } from "../part.js";
 import { at } from "./address.js";
 
-/** @typedef {import("../../data/tree.js").Node} Node @typedef {{node: Node, level: number, next: boolean}} Row next: leads to the next page of its folder */
+/**
+ * @typedef {import("../../data/tree.js").Node} Node
+ * @typedef {{node: Node, level: number, next: boolean}} Row next: true for the row that loads a folder's next page
+ */
 
-/** The tree of keys, by mouse and by the keys that trees have: arrows, Home, End, Enter. */
+/** The key tree, which supports the mouse and the usual keyboard navigation: arrows, Home, End and Enter. */
 class Tree extends Part {
   /** @type {Node[]} */
   roots = [];
-  /** The row that the keyboard is on. */
+  /** The index of the row with keyboard focus. */
   active = 0;
 
   begin() {
@@ -18,7 +21,7 @@ class Tree extends Part {
     if (this.roots.length === 1 && this.roots[0].folder) this.open(this.roots[0]);
   }
 
-  /** What can be seen, from top to bottom. @returns {Row[]} */
+  /** Returns the visible rows from top to bottom. @returns {Row[]} */
   rows() {
     /** @type {Row[]} */
     const rows = [];

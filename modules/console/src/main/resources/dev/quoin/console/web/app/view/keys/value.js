@@ -11,12 +11,12 @@ import "./edit.js";
 import "./versions.js";
 
 const SECONDS = 3;
-/** A browser lays out so much at once without a wait. */
+/** The number of characters that a browser can lay out without a noticeable delay. */
 const MOST_SHOWN = 200_000;
 
-/** One key: its value in the form that says most, and what the store knows of it. */
+/** Shows one key: its metadata, and its value in the most informative format. */
 class Value extends Part {
-  /** The key as it is; null where there is none, undefined before the first answer. @type {any} */
+  /** The current key, null if it does not exist, or undefined before the first response. @type {any} */
   now = undefined;
   form = "";
   whole = false;
@@ -33,7 +33,7 @@ class Value extends Part {
     if (this.isConnected) this.attempt(() => this.look());
   }
 
-  /** A value is only sent again when it has changed. */
+  /** Polls the key, and fetches the value only if it has changed. */
   async look() {
     const { key } = /** @type {any} */ (this);
     const [head] = (await call("range", { key, keysOnly: true })).kvs;

@@ -8,18 +8,18 @@ import { lines } from "./lines.js";
 const PAGE = 10;
 const ENDS = { created: "There is no older one.", compacted: "Older ones were compacted.", "": "" };
 
-/** The versions of a key, and two of them side by side. */
+/** Lists the versions of a key and compares two of them. */
 class Versions extends Part {
   /** @type {any[]} */
   older = [];
   /** @type {keyof typeof ENDS} */
   end = "";
   opened = false;
-  /** The revisions of the two that are compared. */
+  /** The revisions of the two versions being compared. */
   from = 0;
   to = 0;
 
-  /** Somebody has written: the list begins anew. */
+  /** Resets the list after the key has changed. */
   changed() {
     Object.assign(this, { older: [], end: "", from: 0, to: 0 });
     if (this.opened && this.isConnected) this.more();
