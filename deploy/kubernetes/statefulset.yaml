@@ -55,12 +55,12 @@ data:
     until members=$(quoinctl member list --consistency=s 2>&1); do
       printf 'start: %s\n' "$members" >&2
       case $members in *"accepts connections"*) continue ;; esac
-      echo "start: no member serves: $name founds a cluster with the others" >&2
+      echo "start: no member is serving: $name is bootstrapping a new cluster" >&2
       exec "$@"
     done
     look
     if [ -n "$served" ]; then
-      echo "start: $name has lost its data: it leaves the cluster and joins it again" >&2
+      echo "start: $name has lost its data: removing it from the cluster and adding it again" >&2
       quoinctl --command-timeout=1m member remove "$id"
       id=
     fi

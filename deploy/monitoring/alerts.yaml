@@ -7,7 +7,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} has no leader: it refuses writes."
+          summary: "{{ $labels.instance }} has no leader and cannot accept writes."
       - alert: QuoinMembersDown
         expr: count by (job) (up{job="quoin"} == 0) > 0
         for: 5m
@@ -19,42 +19,42 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "The cluster has lost its majority: it refuses writes."
+          summary: "The cluster has lost quorum and cannot accept writes."
       - alert: QuoinFrequentElections
         expr: increase(etcd_server_leader_changes_seen_total{job="quoin"}[15m]) >= 4
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} has seen {{ $value }} changes of the leader in 15 minutes: look for slow disks and lost connections."
+          summary: "{{ $labels.instance }} has seen {{ $value }} leader changes in 15 minutes. Check for slow disks and network failures."
       - alert: QuoinSlowPeers
         expr: histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{job="quoin"}[10m])) > 0.15
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "A round trip from {{ $labels.instance }} to {{ $labels.To }} takes {{ $value }} s."
+          summary: "The p99 round-trip time from {{ $labels.instance }} to {{ $labels.To }} is {{ $value }} s."
   - name: quoin-storage
     rules:
       - alert: QuoinCorrupt
         expr: etcd_debugging_server_alarms{job="quoin",alarm_type="CORRUPT"} == 1
         labels: { severity: critical }
         annotations:
-          summary: "The data of {{ $labels.instance }} differs from that of the other members. The cluster refuses to change keys and leases."
+          summary: "The data of {{ $labels.instance }} differs from that of the other members. The cluster rejects changes to keys and leases."
       - alert: QuoinNoSpace
         expr: etcd_debugging_server_alarms{job="quoin",alarm_type="NOSPACE"} == 1
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} has used up its quota or its disk. The cluster refuses writes until there is space again."
+          summary: "{{ $labels.instance }} has reached its storage quota or filled its disk. The cluster rejects writes until space is freed."
       - alert: QuoinMemberStalled
         expr: quoin_member_stalled{job="quoin", cause!="snapshot"} == 1
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "The {{ $labels.cause }} thread of {{ $labels.instance }} makes no progress: its disk hangs or is full."
+          summary: "The {{ $labels.cause }} thread of {{ $labels.instance }} is stalled: its disk is unresponsive or full."
       - alert: QuoinSlowLog
         expr: histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="quoin"}[5m])) > 0.1
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} takes {{ $value }} s to sync its log to disk."
+          summary: "The p99 WAL fsync latency of {{ $labels.instance }} is {{ $value }} s."
       - alert: QuoinQuotaNearlyUsed
         expr: etcd_mvcc_db_total_size_in_use_in_bytes{job="quoin"} / etcd_server_quota_backend_bytes{job="quoin"} > 0.8
         for: 10m
@@ -66,7 +66,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} has opened {{ $value | humanizePercentage }} of the files that it may open."
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptor limit."
   - name: quoin-requests
     rules:
       - alert: QuoinFailingRequests
@@ -77,7 +77,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the calls of {{ $labels.grpc_method }} fail on {{ $labels.instance }}."
+          summary: "{{ $value | humanizePercentage }} of {{ $labels.grpc_method }} calls fail on {{ $labels.instance }}."
       - alert: QuoinSlowRequests
         expr: >-
           histogram_quantile(0.99, sum by (job, instance, type, le)
@@ -85,14 +85,14 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "One in a hundred requests of type {{ $labels.type }} takes longer than {{ $value }} s on {{ $labels.instance }}."
+          summary: "The p99 latency of {{ $labels.type }} requests is {{ $value }} s on {{ $labels.instance }}."
   - name: quoin-audit
     rules:
       - alert: QuoinAuditDropped
         expr: increase(quoin_audit_dropped_total{job="quoin"}[5m]) > 0
         labels: { severity: critical }
         annotations:
-          summary: "The audit log of {{ $labels.instance }} lacks calls of the last 5 minutes: its disk is full or too slow."
+          summary: "The audit log of {{ $labels.instance }} dropped entries in the last 5 minutes: its disk is full or too slow."
   - name: quoin-certificates
     rules:
       - alert: QuoinCertificateExpires
@@ -105,4 +105,4 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} cannot load its changed TLS files, and uses the former ones. Its log says why."
+          summary: "{{ $labels.instance }} cannot load its changed TLS files, and still uses the previous ones. See its log for the cause."

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-auth-oidc</artifactId>
   <name>Quoin: auth-oidc</name>
-  <description>Users by the tokens of an OpenID issuer.</description>
+  <description>Authentication with OpenID Connect tokens.</description>
 
   <dependencies>
     <dependency>

@@ -13,5 +13,5 @@
 
   <artifactId>quoin-cli</artifactId>
   <name>Quoin: cli</name>
-  <description>Command lines as etcd's tools read them: flags, help, completion, tables, JSON, progress.</description>
+  <description>Command-line parsing compatible with etcd's tools: flags, help, completion, tables, JSON, progress.</description>
 </project>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-consensus-shared-log</artifactId>
   <name>Quoin: consensus-shared-log</name>
-  <description>Consensus on a log that a database or a message broker keeps.</description>
+  <description>Consensus on an external log in a database or message broker.</description>
 
   <dependencies>
     <dependency>

@@ -13,10 +13,10 @@
 
   <artifactId>quoin-console</artifactId>
   <name>Quoin: console</name>
-  <description>The cluster and its keys in a browser.</description>
+  <description>A web console for the cluster and its keys.</description>
 
   <properties>
-    <!-- where the plugin looks for the files that a browser gets -->
+    <!-- the plugin serves static files from this directory -->
     <console.libraries>${project.build.outputDirectory}/dev/quoin/console/web/app/library</console.libraries>
   </properties>
 
@@ -43,7 +43,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The few files of each library that a browser loads; none of them names another package. -->
+            <!-- Only the library files that a browser loads. None of them imports another package. -->
             <id>browser-libraries</id>
             <phase>process-resources</phase>
             <goals>

@@ -58,7 +58,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- what quoinctl needs beside its own jar, for the distribution -->
+            <!-- quoinctl's runtime dependencies, for the distribution -->
             <id>libraries</id>
             <phase>package</phase>
             <goals>

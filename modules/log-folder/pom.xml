@@ -13,7 +13,7 @@
 
   <artifactId>quoin-log-folder</artifactId>
   <name>Quoin: log-folder</name>
-  <description>A shared log in a folder, to try consensus on one without a service.</description>
+  <description>A shared log in a directory, for evaluation without a log service.</description>
 
   <dependencies>
     <dependency>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-log-kafka</artifactId>
   <name>Quoin: log-kafka</name>
-  <description>A topic of Apache Kafka as the log of a cluster. A plugin to drop in: the distribution does not hold it.</description>
+  <description>Stores the shared log in an Apache Kafka topic. An optional plugin that is not part of the distribution.</description>
 
   <dependencies>
     <dependency>
@@ -43,7 +43,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- the plugin as a folder, for plugins/ and for quoin assemble -->
+            <!-- the plugin as a directory, for plugins/ and for quoin assemble -->
             <id>libraries</id>
             <phase>package</phase>
             <goals>
@@ -52,12 +52,12 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/plugin/kafka</outputDirectory>
-              <!-- the api, which is always the distribution's; annotations that only compilers read -->
+              <!-- the API, which the distribution provides, and compile-time annotations -->
               <excludeArtifactIds>quoin-api,jspecify</excludeArtifactIds>
             </configuration>
           </execution>
           <execution>
-            <!-- Kafka's client brings its own slf4j, which does not see the node's. The JDK's logging ends in the node's log. -->
+            <!-- Kafka's client has its own slf4j, so it logs through the JDK's logging to reach the member's log. -->
             <id>logging</id>
             <phase>package</phase>
             <goals>
@@ -88,7 +88,7 @@
 
   <profiles>
     <profile>
-      <!-- a server for the tests: 45 jars, and half a minute -->
+      <!-- a broker for the tests, which adds 45 jars and 30 seconds -->
       <id>kafka</id>
       <dependencies>
         <dependency>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-log-postgres</artifactId>
   <name>Quoin: log-postgres</name>
-  <description>A table of PostgreSQL as the log of a cluster. A plugin to drop in: the distribution does not hold it.</description>
+  <description>Stores the shared log in a PostgreSQL table. An optional plugin that is not part of the distribution.</description>
 
   <dependencies>
     <dependency>
@@ -53,7 +53,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- the plugin as a folder, for plugins/ and for quoin assemble -->
+            <!-- the plugin as a directory, for plugins/ and for quoin assemble -->
             <id>libraries</id>
             <phase>package</phase>
             <goals>
@@ -62,7 +62,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/plugin/postgres</outputDirectory>
-              <!-- the api, which is always the distribution's; annotations that only compilers read -->
+              <!-- the API, which the distribution provides, and compile-time annotations -->
               <excludeArtifactIds>quoin-api,jspecify</excludeArtifactIds>
             </configuration>
           </execution>

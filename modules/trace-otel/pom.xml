@@ -13,7 +13,7 @@
 
   <artifactId>quoin-trace-otel</artifactId>
   <name>Quoin: trace-otel</name>
-  <description>Traces to an OpenTelemetry collector.</description>
+  <description>Exports traces to an OpenTelemetry collector.</description>
 
   <dependencies>
     <dependency>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-tests-console</artifactId>
   <name>Quoin: tests: console</name>
-  <description>The console of a real cluster, used through a browser.</description>
+  <description>Browser tests of the console on a real cluster.</description>
 
   <dependencies>
     <dependency>
@@ -22,14 +22,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- certificates, made when they are needed -->
+      <!-- generates test certificates -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
-      <!-- only to be built before: the tests run what was assembled, and see nothing of its inside -->
+      <!-- only for build order: the tests run the assembled distribution and use none of its classes -->
       <artifactId>quoin-distribution</artifactId>
       <type>pom</type>
       <scope>test</scope>
@@ -41,7 +41,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- drives the Chromium of the machine; it brings no browser of its own -->
+      <!-- drives the installed Chromium and downloads no browser -->
       <groupId>com.microsoft.playwright</groupId>
       <artifactId>playwright</artifactId>
       <scope>test</scope>

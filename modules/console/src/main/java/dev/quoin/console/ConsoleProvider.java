@@ -23,13 +23,13 @@ public final class ConsoleProvider implements PagesProvider {
 
     @Override
     public String description() {
-        return "the cluster and its keys in a browser, at /console/";
+        return "a web console for the cluster and its keys, at /console/";
     }
 
     @Override
     public ConfigSpec configSpec() {
         return ConfigSpec.builder()
-                .bare(CONSOLE, ConfigType.FLAG, "false", "Show the cluster and its keys in a browser, at /console/.")
+                .bare(CONSOLE, ConfigType.FLAG, "false", "Serve a web console for the cluster and its keys at /console/.")
                 .build();
     }
 

@@ -51,7 +51,7 @@ final class Visitor implements AutoCloseable {
         PageRequest request = new PageRequest(
                 method, path, Map.of(), headers::get, loop, body, new PageRequest.Client("browser", task -> {}));
         loop.execute(() -> handler.serve(request, answers::add));
-        return Objects.requireNonNull(answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS), "no answer from " + path);
+        return Objects.requireNonNull(answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS), "no response from " + path);
     }
 
     @Override

@@ -27,21 +27,21 @@ public final class OidcAuthProvider implements AuthProvider {
 
     @Override
     public String description() {
-        return "Users by the tokens of an OpenID issuer, verified with its public keys.";
+        return "Authenticates users with OpenID Connect tokens, verified with the issuer's public keys.";
     }
 
     @Override
     public ConfigSpec configSpec() {
         return ConfigSpec.builder()
-                .key("issuer", ConfigType.TEXT, "", "Issuer of the tokens: their claim iss.")
-                .key("audience", ConfigType.TEXT, "", "Audience of the tokens: their claim aud.")
+                .key("issuer", ConfigType.TEXT, "", "Required value of the iss claim.")
+                .key("audience", ConfigType.TEXT, "", "Required value of the aud claim.")
                 .key(
                         "keys",
                         ConfigType.TEXT,
                         "",
                         "The issuer's public keys as a JSON Web Key Set: a path, or an https URL.")
-                .key("username-claim", ConfigType.TEXT, "sub", "Claim with the user name.")
-                .key("keys-interval", ConfigType.DURATION, "1m", "Interval at which the keys are read again.")
+                .key("username-claim", ConfigType.TEXT, "sub", "Claim that holds the user name.")
+                .key("keys-interval", ConfigType.DURATION, "1m", "Interval between refreshes of the public keys.")
                 .build();
     }
 

@@ -25,7 +25,7 @@ public final class CompletionCommand {
                           fish         PROGRAM completion fish | source
                           powershell   PROGRAM completion powershell | Out-String | Invoke-Expression
 
-                        To use it in every session, write the script to the folder where the shell looks for them.
+                        To use it in every session, write the script to the shell's completion directory.
                         """.replace("PROGRAM", program))
                 .does(arguments -> {
                     if (arguments.count() != 1) {

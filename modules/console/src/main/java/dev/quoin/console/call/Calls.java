@@ -74,7 +74,7 @@ public final class Calls {
             if (!request.method().equals("POST")) {
                 answer.accept(Page.onlyAllowed("POST"));
             } else if (stream == null) {
-                answer.accept(Answers.failure(StatusCode.NOT_FOUND, "this stream is over"));
+                answer.accept(Answers.failure(StatusCode.NOT_FOUND, "the stream has ended"));
             } else {
                 use.of(stream, answer);
             }
@@ -100,7 +100,7 @@ public final class Calls {
                 return;
             }
             if (streams.size() >= MOST_STREAMS) {
-                answer.accept(Answers.failure(StatusCode.RESOURCE_EXHAUSTED, "too many streams of consoles are open"));
+                answer.accept(Answers.failure(StatusCode.RESOURCE_EXHAUSTED, "too many open console streams"));
                 return;
             }
             byte[] secret = new byte[NUMBER_BYTES];

@@ -63,7 +63,7 @@ final class EitherTrust extends X509ExtendedTrustManager {
     }
 
     private static CertificateException notAsked() {
-        return new CertificateException("the console dials members, and nobody dials it");
+        return new CertificateException("this trust manager verifies only servers");
     }
 
     @Override

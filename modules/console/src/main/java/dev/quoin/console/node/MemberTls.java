@@ -79,7 +79,7 @@ final class MemberTls {
             context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("this Java cannot use the member's certificate", e);
+            throw new IllegalStateException("this JVM cannot use the member's certificate", e);
         }
     }
 }

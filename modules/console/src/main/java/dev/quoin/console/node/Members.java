@@ -107,7 +107,7 @@ public final class Members {
         }
 
         private Page unknown() {
-            return failure(404, "the cluster knows no HTTP address of member " + id);
+            return failure(404, "no HTTP address is known for member " + id);
         }
 
         private Optional<URI> find(byte[] members) {
@@ -154,12 +154,12 @@ public final class Members {
 
     private static String reason(Exception error) {
         if (error instanceof HttpTimeoutException) {
-            return "no answer within " + PATIENCE.toSeconds() + " s";
+            return "no response within " + PATIENCE.toSeconds() + " s";
         }
         String message = String.valueOf(error.getMessage());
         if (message.contains("unknown authority")) {
-            return message + "; --peer-trusted-ca-file or --trusted-ca-file of this member names who signed it";
+            return message + "; add its CA to this member's --peer-trusted-ca-file or --trusted-ca-file";
         }
-        return error instanceof ConnectException ? "nobody listens there" : message;
+        return error instanceof ConnectException ? "connection failed" : message;
     }
 }

@@ -36,7 +36,7 @@ public record Guard(PageHandler handler) implements PageHandler {
         String site = request.headers().apply("sec-fetch-site");
         boolean foreign = site != null && !site.equals("same-origin");
         if (foreign || request.headers().apply(HEADER) == null) {
-            answer.accept(Page.error(403, "this address is for the console's own page: open /console/"));
+            answer.accept(Page.error(403, "only the console may use this endpoint: open /console/"));
         } else {
             handler.serve(request, answer);
         }

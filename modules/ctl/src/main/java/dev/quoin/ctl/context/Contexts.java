@@ -57,7 +57,7 @@ public final class Contexts {
             all().forEach((name, flags) -> {
                 if (flags == null
                         || flags.values().stream().anyMatch(values -> values == null || values.contains(null))) {
-                    throw new JsonParseException("context " + name + " has a null in it");
+                    throw new JsonParseException("context " + name + " contains a null value");
                 }
             });
         }
@@ -135,7 +135,7 @@ public final class Contexts {
             }
             Content content = GSON.fromJson(Files.readString(file), Content.class);
             if (content == null) {
-                throw new IOException(file + " is empty: remove it, or bring back what it held");
+                throw new IOException(file + " is empty: remove it, or restore it from a backup");
             }
             if (content.version != VERSION) {
                 throw new IOException(file + " has version " + content.version + ", and this program reads version "
@@ -146,11 +146,11 @@ public final class Contexts {
         } catch (NoSuchFileException e) {
             return new Content();
         } catch (CharacterCodingException e) {
-            throw new IOException(file + " is no file of contexts: it is not UTF-8", e);
+            throw new IOException(file + " is not a valid contexts file: it is not UTF-8", e);
         } catch (JsonParseException e) {
             // Drop the line with a troubleshooting link that Gson appends.
             String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            throw new IOException(file + " is no file of contexts: " + why, e);
+            throw new IOException(file + " is not a valid contexts file: " + why, e);
         }
     }
 

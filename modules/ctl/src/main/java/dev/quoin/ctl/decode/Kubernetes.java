@@ -57,7 +57,7 @@ public final class Kubernetes {
             return ByteString.copyFromUtf8(envelope(stored.substring(MAGIC.size())));
         } catch (IOException e) {
             return ByteString.copyFromUtf8(
-                    "no readable Kubernetes object (" + Reason.of(e) + "), " + stored.size() + " bytes");
+                    "not a readable Kubernetes object (" + Reason.of(e) + "), " + stored.size() + " bytes");
         }
     }
 

@@ -50,7 +50,7 @@ public final class Environment {
             }
             if (!arguments.flags().offer(flag.name(), value)) {
                 System.err.println(
-                        "Warning: " + variable + " is ignored: " + value + " is no value for --" + flag.name());
+                        "Warning: " + variable + " is ignored: " + value + " is not a valid value for --" + flag.name());
             }
         }
         for (Map.Entry<String, String> each : System.getenv().entrySet()) {

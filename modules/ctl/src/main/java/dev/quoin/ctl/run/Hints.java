@@ -14,19 +14,20 @@ import java.util.Map;
 final class Hints {
     private static final int PROBE_MILLIS = 200;
     private static final Map<EtcdError, String> ADVICE = Map.ofEntries(
-            Map.entry(EtcdError.USER_EMPTY, "The cluster asks for a user: add --user NAME, or choose a context."),
-            Map.entry(EtcdError.PERMISSION_DENIED, "Another user may be allowed to: see role get and user get."),
-            Map.entry(EtcdError.AUTH_FAILED, "Check --user and --password; a name may contain no colon."),
-            Map.entry(EtcdError.COMPACTED, "Older revisions are gone: leave out --rev, or take a later one."),
-            Map.entry(EtcdError.FUTURE_REV, "The store has not come that far: get -w fields prints its revision."),
+            Map.entry(EtcdError.USER_EMPTY, "The cluster requires authentication: add --user NAME, or choose a context."),
+            Map.entry(EtcdError.PERMISSION_DENIED, "Check the user's permissions with user get and role get."),
+            Map.entry(EtcdError.AUTH_FAILED, "Check --user and --password; a user name must not contain a colon."),
+            Map.entry(EtcdError.COMPACTED, "This revision was compacted: omit --rev, or use a later revision."),
+            Map.entry(EtcdError.FUTURE_REV, "This revision does not exist yet: get -w fields prints the current revision."),
             Map.entry(EtcdError.NO_SPACE, "Free space with compaction, del and defrag, then alarm disarm."),
-            Map.entry(EtcdError.LEASE_NOT_FOUND, "lease list prints the leases there are."),
-            Map.entry(EtcdError.MEMBER_NOT_FOUND, "member list prints the ids of the members."),
+            Map.entry(EtcdError.LEASE_NOT_FOUND, "lease list prints the existing leases."),
+            Map.entry(EtcdError.MEMBER_NOT_FOUND, "member list prints the member IDs."),
             Map.entry(EtcdError.EMPTY_KEY, "For all keys, add --prefix or --from-key."),
-            Map.entry(EtcdError.ROLE_NOT_FOUND, "role list prints the roles there are."),
-            Map.entry(EtcdError.USER_NOT_FOUND, "user list prints the users there are."),
+            Map.entry(EtcdError.ROLE_NOT_FOUND, "role list prints the existing roles."),
+            Map.entry(EtcdError.USER_NOT_FOUND, "user list prints the existing users."),
             Map.entry(
-                    EtcdError.NO_LEADER, "Most members must run and reach each other: see endpoint health --cluster."));
+                    EtcdError.NO_LEADER, "A majority of the members must be running and "
+                            + "connected: see endpoint health --cluster."));
 
     private Hints() {}
 
@@ -37,7 +38,7 @@ final class Hints {
             return lines.toString();
         }
         if (failure.isUnimplemented()) {
-            return "\nThe server does not know this method: it is older, or it is no etcd.";
+            return "\nThe server does not implement this method: it is too old, or it is not an etcd server.";
         }
         return ADVICE.entrySet().stream()
                 .filter(each -> failure.is(each.getKey()))
@@ -48,15 +49,16 @@ final class Hints {
 
     private static String probe(Endpoint endpoint) {
         if (endpoint.socket()) {
-            return endpoint.text() + " did not answer: is a member listening at this socket?";
+            return endpoint.text() + " did not respond: is a member listening on this socket?";
         }
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), PROBE_MILLIS);
-            return endpoint.text() + " accepts connections but did not answer in time: check https against http, "
-                    + "--cacert, and whether the cluster has a leader; or raise --command-timeout.";
+            return endpoint.text() + " accepts connections but did not respond in time: check "
+                    + "the scheme (http or https), --cacert, and whether the "
+                    + "cluster has a leader; or raise --command-timeout.";
         } catch (IOException | IllegalArgumentException e) {
             return endpoint.text() + " cannot be reached (" + Reason.of(e)
-                    + "): check --endpoints, and whether the member runs.";
+                    + "): check --endpoints, and whether the member is running.";
         }
     }
 }

@@ -33,7 +33,7 @@ final class StoredContext {
             Map<String, List<String>> settings = contexts.get(name);
             if (settings == null) {
                 throw ExitException.badArguments(
-                        "no context " + name + ": contexts list prints those there are, contexts set makes one");
+                        "no context " + name + ": list contexts with contexts list, or create one with contexts set");
             }
             settings.forEach((flag, values) -> {
                 if (!flags.isGiven(flag)) {

@@ -70,7 +70,7 @@ final class FolderLog implements SharedLog {
             done.done(result);
         });
         if (!taken) {
-            done.failed(closed ? stopped() : new ClusterException(Reason.IO, folder + ": too many calls wait"));
+            done.failed(closed ? stopped() : new ClusterException(Reason.IO, folder + ": too many pending calls"));
         }
     }
 

@@ -22,13 +22,13 @@ public final class FolderLogProvider implements SharedLogProvider {
 
     @Override
     public String description() {
-        return "A log in a folder that all members reach, to try consensus on a shared log";
+        return "A log in a directory that all members can access, for evaluating shared-log consensus";
     }
 
     @Override
     public ConfigSpec configSpec() {
         return ConfigSpec.builder()
-                .key("path", ConfigType.TEXT, null, "The folder, which all members of the cluster name.")
+                .key("path", ConfigType.TEXT, null, "The log's directory, which must be the same for all members.")
                 .build();
     }
 

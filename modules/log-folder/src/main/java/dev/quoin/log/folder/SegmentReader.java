@@ -48,7 +48,7 @@ final class SegmentReader implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining()) {
             if (file.read(bytes, from + bytes.position()) < 0) {
-                throw new IOException("the record at position " + next + " is cut off");
+                throw new IOException("the record at position " + next + " is truncated");
             }
         }
         return bytes.flip();

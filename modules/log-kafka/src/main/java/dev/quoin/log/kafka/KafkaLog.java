@@ -83,7 +83,7 @@ final class KafkaLog implements SharedLog {
     }
 
     private ClusterException overloaded() {
-        return brokers.failure(Reason.IO, "more than " + MOST_WAITING + " requests wait for it");
+        return brokers.failure(Reason.IO, "more than " + MOST_WAITING + " requests are pending");
     }
 
     /** Reports every failure after close as STOPPED, because Kafka's clients then fail in various ways. */

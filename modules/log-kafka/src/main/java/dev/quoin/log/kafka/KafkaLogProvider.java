@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** A topic of Apache Kafka as the log of a cluster. */
+/** Stores the shared log in an Apache Kafka topic. */
 public final class KafkaLogProvider implements SharedLogProvider {
     /**
      * Kafka's clients log all their settings at startup. This reference keeps the logger and its level from being
@@ -34,7 +34,7 @@ public final class KafkaLogProvider implements SharedLogProvider {
 
     @Override
     public String description() {
-        return "A topic of Apache Kafka as the log of the cluster.";
+        return "Stores the shared log in an Apache Kafka topic.";
     }
 
     @Override
@@ -44,29 +44,29 @@ public final class KafkaLogProvider implements SharedLogProvider {
                         "servers",
                         ConfigType.LIST,
                         "localhost:9092",
-                        "The brokers to ask first: broker1:9092,broker2:9092.")
-                .key("topic", ConfigType.TEXT, "quoin-log", "The log's topic, which is made where there is none.")
+                        "Bootstrap brokers, such as broker1:9092,broker2:9092.")
+                .key("topic", ConfigType.TEXT, "quoin-log", "The log's topic, which is created if it does not exist.")
                 .key(
                         "replicas",
                         ConfigType.INTEGER,
                         "3",
-                        "How many brokers hold a topic that is made.",
+                        "Replication factor for a newly created topic.",
                         ConfigRange.between("1", "9"))
                 .key(
                         "one-copy",
                         ConfigType.FLAG,
                         "false",
-                        "Take a topic whose records count when a single broker has them.")
+                        "Accept a topic that acknowledges records stored on a single broker.")
                 .key(
                         "properties",
                         ConfigType.TEXT,
                         null,
-                        "A file of further settings for Kafka's clients, such as users, passwords and certificates.")
+                        "File with additional Kafka client settings, such as credentials and certificates.")
                 .key(
                         "timeout",
                         ConfigType.DURATION,
                         "5s",
-                        "How long a request may take, with all attempts.",
+                        "Timeout of a request, including retries.",
                         ConfigRange.between("2s", "10m"))
                 .build();
     }
@@ -78,7 +78,7 @@ public final class KafkaLogProvider implements SharedLogProvider {
         int replicas = (int) config.number("replicas");
         if (replicas < 2 && !oneCopy) {
             throw new ConfigException(
-                    "--kafka-replicas=1 makes a topic with one copy: --kafka-one-copy says that it is enough");
+                    "--kafka-replicas=1 creates an unreplicated topic: set --kafka-one-copy to accept this");
         }
         Brokers brokers = Brokers.of(
                 config.list("servers"),

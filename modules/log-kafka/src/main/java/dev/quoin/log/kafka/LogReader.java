@@ -112,7 +112,7 @@ final class LogReader implements AutoCloseable {
             }
             long beginning = ready.beginningOffsets(Set.of(partition)).getOrDefault(partition, 0L);
             if (beginning <= after) {
-                throw brokers.failure(Reason.IO, "the topic's ends have moved: read again");
+                throw brokers.failure(Reason.IO, "the topic's offset range has changed: retry the read");
             }
             return new LogBatch(beginning + 1, List.of());
         } catch (KafkaException e) {

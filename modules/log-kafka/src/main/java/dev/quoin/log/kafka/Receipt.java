@@ -71,6 +71,6 @@ final class Receipt implements Callback {
                 ? null
                 : brokers.failure(
                         Reason.CORRUPT,
-                        "the topic goes on at " + last + " and held " + known + " before: it lost records");
+                        "the topic continues at " + last + " and held " + known + " before: it lost records");
     }
 }

@@ -148,7 +148,7 @@ final class Appender {
             row.next();
             long tail = row.getLong(1);
             if (row.wasNull()) {
-                throw database.failure(Reason.CORRUPT, "the log's table is empty: somebody has emptied it");
+                throw database.failure(Reason.CORRUPT, "the log's table is empty: its rows were deleted externally");
             }
             if (tail < known) {
                 throw database.failure(

@@ -55,8 +55,8 @@ final class Durability {
     private ClusterException unfit(Reason reason) {
         String why = oneCopy
                 ? "fsync is off"
-                : "fsync is off or synchronous_standby_names is empty; --postgres-one-copy says that one copy is enough";
-        return database.failure(reason, "it may lose what it commits: " + why);
+                : "fsync is off or synchronous_standby_names is empty; set --postgres-one-copy to accept a single copy";
+        return database.failure(reason, "it may lose committed records: " + why);
     }
 
     /**

@@ -89,7 +89,7 @@ final class DurableEnd {
         try (PreparedStatement ask = connection.prepareStatement(tail);
                 ResultSet row = ask.executeQuery()) {
             if (!row.next()) {
-                throw database.failure(Reason.CORRUPT, "the log's table is empty: somebody has emptied it");
+                throw database.failure(Reason.CORRUPT, "the log's table is empty: its rows were deleted externally");
             }
             long last = row.getLong(1);
             if (last < after) {

@@ -104,7 +104,7 @@ final class PostgresLog implements SharedLog {
     private ClusterException refusal() {
         return closed
                 ? database.failure(Reason.STOPPED, "the log is closed")
-                : database.failure(Reason.IO, "more than " + MOST_WAITING + " requests wait for it");
+                : database.failure(Reason.IO, "more than " + MOST_WAITING + " requests are pending");
     }
 
     private static <T> void answer(Completion<T> done, Link link, Question<T> question) {

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** A table of PostgreSQL as the log of a cluster. */
+/** Stores the shared log in a PostgreSQL table. */
 public final class PostgresLogProvider implements SharedLogProvider {
     /** For the service loader. */
     public PostgresLogProvider() {}
@@ -28,7 +28,7 @@ public final class PostgresLogProvider implements SharedLogProvider {
 
     @Override
     public String description() {
-        return "A table of PostgreSQL as the log of the cluster.";
+        return "Stores the shared log in a PostgreSQL table.";
     }
 
     @Override
@@ -38,20 +38,21 @@ public final class PostgresLogProvider implements SharedLogProvider {
                         "url",
                         ConfigType.TEXT,
                         "jdbc:postgresql://localhost/quoin",
-                        "The database, with all hosts that may be its primary: jdbc:postgresql://db1,db2/quoin.")
+                        "JDBC URL with all hosts that may be the primary, such as jdbc:postgresql://db1,db2/quoin.")
                 .key("user", ConfigType.TEXT, null, "The user to log in as.")
                 .key("password-file", ConfigType.TEXT, null, "The file that holds the user's password.")
-                .key("table", ConfigType.TEXT, "quoin_log", "The log's table, which is made where there is none.")
+                .key("table", ConfigType.TEXT, "quoin_log", "The log's table, which is created if it does not exist.")
                 .key(
                         "one-copy",
                         ConfigType.FLAG,
                         "false",
-                        "Take a database without synchronous standbys, because one copy is enough or its storage makes more.")
+                        "Accept a database without synchronous standbys, if one "
+                                + "copy is enough or its storage is replicated.")
                 .key(
                         "timeout",
                         ConfigType.DURATION,
                         "5s",
-                        "How long an answer may take until another connection is tried.",
+                        "Response timeout, after which a new connection is opened.",
                         ConfigRange.between("2s", "10m"))
                 .build();
     }

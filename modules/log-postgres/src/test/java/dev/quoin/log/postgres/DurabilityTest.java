@@ -112,7 +112,7 @@ class DurabilityTest {
                 primary.set("synchronous_standby_names", "");
             }
             assertThat(failure(append))
-                    .hasMessageContaining(cancelled ? "did not wait for a standby" : "may lose what it commits")
+                    .hasMessageContaining(cancelled ? "did not wait for a standby" : "may lose committed records")
                     .returns(Reason.TIMEOUT, failure -> failure.reason());
         }
     }

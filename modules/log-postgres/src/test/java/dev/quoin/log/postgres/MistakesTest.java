@@ -88,7 +88,7 @@ class MistakesTest {
             assertThat(failure(client.append(2, "c")).getMessage()).contains("ends at 1 and held 2 before");
             assertThat(failure(client.read(2)).reason()).isEqualTo(Reason.CORRUPT);
             sql.run("TRUNCATE emptied");
-            assertThat(failure(client.append(0, "c")).getMessage()).contains("somebody has emptied it");
+            assertThat(failure(client.append(0, "c")).getMessage()).contains("its rows were deleted externally");
             assertThat(failure(client.read(0)).reason()).isEqualTo(Reason.CORRUPT);
             sql.run("DROP TABLE emptied");
             assertThat(failure(client.append(2, "c")).reason()).isIn(Reason.IO, Reason.CORRUPT);

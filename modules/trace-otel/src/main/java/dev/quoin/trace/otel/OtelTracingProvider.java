@@ -25,7 +25,7 @@ public final class OtelTracingProvider implements TracingProvider {
 
     @Override
     public String description() {
-        return "Traces to an OpenTelemetry collector, over gRPC.";
+        return "Exports traces to an OpenTelemetry collector, over gRPC.";
     }
 
     @Override
@@ -38,7 +38,7 @@ public final class OtelTracingProvider implements TracingProvider {
                         RATE,
                         ConfigType.INTEGER,
                         "0",
-                        "Calls per million to trace although the client sent no trace context.")
+                        "Calls per million to trace if the client sent no trace context.")
                 .build();
     }
 

@@ -48,7 +48,7 @@ class CertificatesIT {
             Browser.NewContextOptions options = new Browser.NewContextOptions().setClientCertificates(List.of(shown));
             try (Visit visit = new Visit(chromium, cluster.url(0), options).open("cluster")) {
                 visit.sees("by certificate");
-                visit.sees("All 3 members answer.");
+                visit.sees("All 3 members are reachable.");
                 visit.sees("client:");
                 visit.go("Users");
                 assertThat(visit.page().getByRole(AriaRole.TABLE).first()).containsText("root");

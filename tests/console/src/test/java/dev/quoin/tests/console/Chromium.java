@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** The installed Chromium: the file in {@code -Dquoin.chromium=FILE}, or else one on the PATH. */
 final class Chromium implements AutoCloseable {
-    static final String MISSING = "no Chromium: install the package chromium, or name one by -Dquoin.chromium=FILE";
+    static final String MISSING = "no Chromium: install the package chromium, or set -Dquoin.chromium=FILE";
 
     /** The timeout for every wait, long enough for a slow machine. */
     static final double PATIENCE_MILLIS = 30_000;

@@ -86,42 +86,42 @@ class ClusterIT {
     void rootPageLinksToConsole() {
         visit.page().navigate(cluster.url(0) + "/");
         visit.link("The console").click();
-        visit.sees("All 3 members answer.");
-        visit.sees("began the last election");
-        assertThat(row("this one")).containsText("m0");
+        visit.sees("All 3 members are reachable.");
+        visit.sees("started the last election");
+        assertThat(row("this member")).containsText("m0");
         visit.sees("Requests since the members started");
     }
 
     @Test
     void reportsUnreachableMember() {
-        visit.sees("All 3 members answer.");
+        visit.sees("All 3 members are reachable.");
         cluster.node(2).kill();
-        visit.sees("m2 does not answer.");
-        visit.sees("nobody listens there");
+        visit.sees("m2 is unreachable.");
+        visit.sees("connection failed");
         cluster.restart(2);
-        visit.sees("All 3 members answer.");
+        visit.sees("All 3 members are reachable.");
     }
 
     @Test
     void reconnectsAfterMemberRestart() {
         try (Visit other = new Visit(chromium, cluster.url(1)).open("cluster")) {
             access.enter(other);
-            other.sees("All 3 members answer.");
+            other.sees("All 3 members are reachable.");
             cluster.node(1).kill();
-            other.sees("This member does not answer.");
+            other.sees("This member is not responding.");
             cluster.restart(1);
-            other.sees("All 3 members answer.");
+            other.sees("All 3 members are reachable.");
         }
     }
 
     @Test
     void transfersLeadership() {
-        Locator button = visit.page().getByText("Let lead").first();
-        String name = String.valueOf(button.getAttribute("aria-label")).replaceAll("Let (m\\d) lead", "$1");
+        Locator button = visit.page().getByText("Make leader").first();
+        String name = String.valueOf(button.getAttribute("aria-label")).replaceAll("Make (m\\d) leader", "$1");
         button.click();
-        visit.confirm("Let lead");
-        visit.hears(name + " leads.");
-        visit.sees(name + " leads.");
+        visit.confirm("Make leader");
+        visit.hears(name + " is the leader.");
+        visit.sees(name + " is the leader.");
         visit.sees("the leader handed over");
     }
 
@@ -181,7 +181,7 @@ class ClusterIT {
         visit.sees("/app/leased");
         row(Long.toHexString(lease)).getByText("Revoke").click();
         visit.confirm("Revoke");
-        visit.hears("The lease is revoked.");
+        visit.hears("Lease revoked.");
         assertThat(row(Long.toHexString(lease))).hasCount(0);
     }
 

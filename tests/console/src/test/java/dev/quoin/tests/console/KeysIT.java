@@ -155,9 +155,9 @@ class KeysIT {
     @Test
     void searchFindsTextInValues() {
         visit.button("Search").first().click();
-        visit.page().getByLabel("Keys that begin with").fill("/app/");
-        visit.page().getByLabel("and hold the text").fill("HELLO");
-        visit.page().getByLabel("look at values too").check();
+        visit.page().getByLabel("Prefix or range start").fill("/app/");
+        visit.page().getByLabel("Contains text").fill("HELLO");
+        visit.page().getByLabel("Also search values").check();
         visit.page().locator("form.find button.main").click();
         visit.sees("1 found in");
         visit.link("/app/greeting").click();
@@ -173,13 +173,13 @@ class KeysIT {
         cluster.put("/app/shared", "theirs");
         visit.button("Put").click();
         visit.confirm("Put");
-        visit.sees("Somebody has changed the key meanwhile");
+        visit.sees("Another client has changed the key");
         assertThat(visit.page().locator(".conflict")).containsText("theirs");
         Assertions.assertThat(read("/app/shared")).isEqualTo("theirs");
-        visit.button("Go on with mine").click();
+        visit.button("Keep my changes").click();
         visit.button("Put").click();
         visit.confirm("Put");
-        visit.hears("The value is put.");
+        visit.hears("Value saved.");
         Assertions.assertThat(read("/app/shared")).isEqualTo("mine");
         assertThat(value()).hasText("mine");
         visit.button("Delete").click();
@@ -193,7 +193,7 @@ class KeysIT {
         visit.page()
                 .getByLabel("Key", new Page.GetByLabelOptions().setExact(true))
                 .fill("/app/new");
-        visit.button("Write its value").click();
+        visit.button("Enter value").click();
         editor().fill("fresh");
         visit.button("Put").click();
         visit.confirm("Put");

@@ -56,7 +56,7 @@ class ManyKeysIT {
                 assertThat(visit.page().locator("pre.value")).hasText("value 150");
                 say(node, "browsed");
                 visit.open("cluster");
-                visit.sees("The member answers.");
+                visit.sees("The member is reachable.");
                 stayOpen(visit, node);
             }
         }

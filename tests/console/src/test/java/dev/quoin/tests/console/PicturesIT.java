@@ -67,14 +67,14 @@ class PicturesIT {
     /** Returns each route with a text that appears once the page has loaded. */
     private static Map<String, String> pages() {
         Map<String, String> pages = new LinkedHashMap<>();
-        pages.put("cluster", "members answer");
+        pages.put("cluster", "members are reachable");
         pages.put("keys", "/registry/");
         pages.put("keys/key/" + address("/registry/pods/default/web"), "\"kind\": \"Pod\"");
         pages.put("keys/folder/" + address("/app/"), "20 keys");
         pages.put("leases", "lease");
         pages.put("locks", "/locks/backup");
-        pages.put("watches", "Nobody watches here.");
-        pages.put("users", "whoever reaches this member may do everything");
+        pages.put("watches", "No watches on this member.");
+        pages.put("users", "every client has full access");
         return pages;
     }
 

@@ -95,8 +95,8 @@ class UsersIT {
     @Test
     void rootSeesEverything() {
         visit.logIn("root", "r");
-        visit.sees("All 3 members answer.");
-        visit.sees("Upkeep");
+        visit.sees("All 3 members are reachable.");
+        visit.sees("Maintenance");
         visit.go("Users");
         visit.sees("read /app/*");
         visit.page().reload();
@@ -114,10 +114,10 @@ class UsersIT {
     @Test
     void hidesForbiddenKeysAndActions() {
         visit.logIn("alice", "a");
-        visit.sees("All 3 members answer.");
+        visit.sees("All 3 members are reachable.");
         assertThat(visit.link("Users")).hasCount(0);
-        assertThat(visit.page().getByText("Upkeep")).hasCount(0);
-        assertThat(visit.page().getByText("Let lead")).hasCount(0);
+        assertThat(visit.page().getByText("Maintenance")).hasCount(0);
+        assertThat(visit.page().getByText("Make leader")).hasCount(0);
         visit.go("Keys");
         visit.item("greeting").click();
         assertThat(visit.page().locator("pre.value")).hasText("hello");
@@ -130,11 +130,11 @@ class UsersIT {
     @Test
     void showsLoginAfterTokenExpires() {
         visit.logIn("alice", "a");
-        visit.sees("All 3 members answer.");
+        visit.sees("All 3 members are reachable.");
         visit.page().evaluate("""
                 () => sessionStorage.setItem("quoin-session", JSON.stringify({name: "alice", token: "ended.1"}))""");
         visit.page().reload();
         visit.logIn("alice", "a");
-        visit.sees("All 3 members answer.");
+        visit.sees("All 3 members are reachable.");
     }
 }

@@ -32,7 +32,7 @@ final class Visit implements AutoCloseable {
         page = context.newPage();
         page.onPageError(error -> wrong.add("error: " + error));
         page.onDialog(dialog -> {
-            wrong.add("dialogue: " + dialog.message());
+            wrong.add("dialog: " + dialog.message());
             dialog.dismiss();
         });
         page.onRequest(request -> {

@@ -42,7 +42,7 @@ public interface KeyFetcher {
         }
         boolean local = List.of("127.0.0.1", "localhost", "[::1]").contains(String.valueOf(url.getHost()));
         if (lower.startsWith("http://") && !local) {
-            throw new KeysException(place, "must be https, because whoever can change the keys can be any user");
+            throw new KeysException(place, "must be https, because forged keys would allow impersonating any user");
         }
         return new KeyUrl(url);
     }

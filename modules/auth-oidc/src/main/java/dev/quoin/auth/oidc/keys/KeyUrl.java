@@ -31,11 +31,11 @@ record KeyUrl(URI url) implements KeyFetcher {
             HttpResponse<InputStream> response = client.send(request, BodyHandlers.ofInputStream());
             try (InputStream body = response.body()) {
                 if (response.statusCode() != OK) {
-                    throw new KeysException(place(), "answered with status " + response.statusCode());
+                    throw new KeysException(place(), "responded with status " + response.statusCode());
                 }
                 byte[] bytes = body.readNBytes(MAX_BYTES + 1);
                 if (bytes.length > MAX_BYTES) {
-                    throw new KeysException(place(), "answered with more than 1 MiB");
+                    throw new KeysException(place(), "response is larger than 1 MiB");
                 }
                 return new String(bytes, StandardCharsets.UTF_8);
             } finally {
@@ -45,7 +45,7 @@ record KeyUrl(URI url) implements KeyFetcher {
             throw new KeysException(place(), "cannot be read: " + reason(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new KeysException(place(), "not read because the node ends");
+            throw new KeysException(place(), "not read because the member is stopping");
         }
     }
 

@@ -88,7 +88,7 @@ public final class PublicKeys implements AutoCloseable {
                 fault = e.getMessage();
                 LOG.atError()
                         .addKeyValue("error", fault)
-                        .log("cannot read the keys of the OpenID issuer; the former keys stay in use");
+                        .log("cannot read the keys of the OpenID issuer; the previous keys stay in use");
             }
         }
     }

@@ -61,8 +61,8 @@ public final class History {
         if (own != 0 && sum != 0 && own != sum) {
             throw new ClusterException(
                     Reason.CORRUPT,
-                    "the shared log holds another record at position " + position
-                            + " than before: it has lost records, and was written on");
+                    "the shared log holds a different record at position " + position
+                            + " than before: it has lost records and was then appended to");
         }
     }
 

@@ -130,7 +130,7 @@ public final class Order {
         if (!numbering.isKnown() && found != cluster) {
             throw new ClusterException(
                     Reason.CORRUPT,
-                    "the shared log belongs to cluster " + Long.toHexString(found) + ", and not to "
+                    "the shared log belongs to cluster " + Long.toHexString(found) + ", not to "
                             + Long.toHexString(cluster) + ": each cluster needs a log of its own");
         }
     }

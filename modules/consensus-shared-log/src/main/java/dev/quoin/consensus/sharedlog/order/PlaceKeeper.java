@@ -67,8 +67,8 @@ public final class PlaceKeeper {
         if (founding.index() != applied) {
             throw new ClusterException(
                     Reason.CORRUPT,
-                    "the shared log begins with a state of index " + founding.index() + ", and this member has one of "
-                            + applied + ": let this member begin, on a new log");
+                    "the shared log starts from a state at index " + founding.index() + ", but this member's state is at index "
+                            + applied + ": use a new log and start this member first");
         }
         Place next = place.founded(
                 new Numbering(at, founding.index(), founding.members().size()));

@@ -34,10 +34,10 @@ public final class PlaceFile {
                 return found.upTo(applied);
             }
             if (applied > 0 && found != null && found.index() > 0) {
-                throw corrupt("is of a state of index " + found.index() + ", and this one has " + applied);
+                throw corrupt("belongs to a state at index " + found.index() + ", but this member's state is at index " + applied);
             }
             if (applied > 0) {
-                throw corrupt("says nothing of the shared log, but the state has applied it up to " + applied);
+                throw corrupt("has no position in the shared log, but the state has applied index " + applied);
             }
             Place fresh = Place.beginning(0);
             save(fresh);

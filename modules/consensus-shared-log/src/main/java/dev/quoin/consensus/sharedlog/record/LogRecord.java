@@ -93,6 +93,6 @@ public record LogRecord(RecordKind kind, Writer writer, long term, long number, 
         return new ClusterException(
                 Reason.CORRUPT,
                 "the shared log holds a record of " + what + " at position " + position
-                        + ", which this version does not know: a newer version or another program has written it");
+                        + ", which this version cannot read: it was written by a newer version or another program");
     }
 }

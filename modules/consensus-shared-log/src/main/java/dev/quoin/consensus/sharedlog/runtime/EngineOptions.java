@@ -33,29 +33,29 @@ record EngineOptions(
                         "heartbeat-interval",
                         ConfigType.INTEGER,
                         "100",
-                        "Milliseconds between two looks whether somebody leads.",
+                        "Interval between leader checks, in milliseconds.",
                         "1",
                         null)
                 .key(
                         "election-timeout",
                         ConfigType.INTEGER,
                         "1000",
-                        "Milliseconds without a sign of the member that ends leases before another one does.",
+                        "Time without a leader heartbeat before another member takes over, in milliseconds.",
                         "1",
                         "50000")
                 .key(
                         "snapshot-catchup-entries",
                         ConfigType.INTEGER,
                         "5000",
-                        "Entries kept for members that are away when the log is trimmed.",
+                        "Number of entries retained for lagging members when the log is trimmed.",
                         "0",
                         null)
-                .key("max-proposals", ConfigType.INTEGER, "8192", "Requests that may wait for the log.", "1", "1048576")
+                .key("max-proposals", ConfigType.INTEGER, "8192", "Maximum number of requests queued for the log.", "1", "1048576")
                 .size(
                         "max-waiting-bytes",
                         MemoryShare.atMostDefault(MemoryPart.HEAP, 4),
                         "64MiB",
-                        "Size of the requests that may wait to be taken into the log.",
+                        "Maximum total size of the requests queued for the log.",
                         "1MiB",
                         null)
                 .build();

@@ -61,7 +61,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
                 .meters()
                 .gauge(
                         "quoin_shared_log_reached",
-                        "Whether the shared log can be read and written. 1 is reached, 0 is not.",
+                        "Whether the shared log can be read and written (1) or not (0).",
                         () -> trouble().isEmpty() ? 1 : 0);
         agent = context.host().startAgent("shared-log", INBOX, this::pump);
     }
@@ -123,7 +123,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         feeder.transfer().repeatRequest(now);
         handover.look(leadership, now);
         boolean leaderless = leadership.leader() == 0;
-        appends.expire(now, leaderless ? Reason.NO_LEADER : Reason.TIMEOUT, "the shared log did not answer in time");
+        appends.expire(now, leaderless ? Reason.NO_LEADER : Reason.TIMEOUT, "the shared log did not respond in time");
         if (writer.isFailing() && appends.isIdle() && !feeder.hasEnded()) {
             // Probe the log, because there may be no other append to detect its recovery.
             giveSign();
@@ -151,7 +151,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         if (beginning.isOver()) {
             changes.begin(change, done, now());
         } else {
-            done.failed(new ClusterException(Reason.NO_LEADER, "the shared log has no beginning yet"));
+            done.failed(new ClusterException(Reason.NO_LEADER, "the shared log is not initialized yet"));
         }
     }
 

@@ -32,10 +32,10 @@ final class Handover {
 
     void begin(long member, Leadership leadership, Completion<Void> done, long now) {
         if (!leadership.isOwn()) {
-            done.failed(new ClusterException(Reason.LEADER_CHANGED, "this member does not lead"));
+            done.failed(new ClusterException(Reason.LEADER_CHANGED, "this member is not the leader"));
         } else if (!leadership.membership().voters().contains(member)) {
             done.failed(
-                    new ClusterException(Reason.BAD_TRANSFEREE, "member " + Long.toHexString(member) + " is no voter"));
+                    new ClusterException(Reason.BAD_TRANSFEREE, "member " + Long.toHexString(member) + " is not a voter"));
         } else {
             end(Reason.BAD_TRANSFEREE);
             asked = done;
@@ -82,7 +82,7 @@ final class Handover {
         asked = null;
         if (done != null) {
             done.failed(new ClusterException(
-                    reason, "member " + Long.toHexString(to) + " has not taken the leadership over"));
+                    reason, "member " + Long.toHexString(to) + " did not take over leadership"));
         }
     }
 }

@@ -149,7 +149,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         } catch (ClusterException e) {
             broken(e);
         } catch (IOException e) {
-            context.host().fatal("the disk refused the place in the shared log: " + e.getMessage(), e);
+            context.host().fatal("cannot save the shared log checkpoint: " + e.getMessage(), e);
         }
         publish();
         if (belonged && !Memberships.include(progress.membership(), self.member())) {
@@ -186,7 +186,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
                 agent.offer(() -> engine.tell(() -> engine.appendDurable(position)));
             }
         } catch (IOException e) {
-            context.host().fatal("the disk refused the place in the shared log: " + e.getMessage(), e);
+            context.host().fatal("cannot save the shared log checkpoint: " + e.getMessage(), e);
         }
     }
 

@@ -41,7 +41,7 @@ final class MemberChanges {
 
     void begin(MemberChange change, Completion<Membership> done, long now) {
         if (asked != null) {
-            done.failed(new ClusterException(Reason.CHANGE_PENDING, "another change of members has not ended"));
+            done.failed(new ClusterException(Reason.CHANGE_PENDING, "another membership change is in progress"));
             return;
         }
         asked = done;
@@ -54,7 +54,7 @@ final class MemberChanges {
     private void append(LogRecord record) {
         append.accept(new Control(record, reason -> {
             if (reason == Reason.TIMEOUT) {
-                end(record.number(), reason, "the shared log did not say whether it has taken the change");
+                end(record.number(), reason, "the shared log did not acknowledge the change");
             } else if (record.number() == number && asked != null) {
                 append(record);
             }
@@ -79,7 +79,7 @@ final class MemberChanges {
 
     void tick(long now) {
         if (asked != null && now - deadline > 0) {
-            end(number, Reason.TIMEOUT, "the shared log did not answer in time");
+            end(number, Reason.TIMEOUT, "the shared log did not respond in time");
         }
     }
 

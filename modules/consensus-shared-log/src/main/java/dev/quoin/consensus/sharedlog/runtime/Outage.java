@@ -27,7 +27,7 @@ final class Outage {
             since = now;
         }
         if (!message.equals(said)) {
-            LOG.atWarn().addKeyValue("error", said).log("cannot {} the shared log; trying again", what);
+            LOG.atWarn().addKeyValue("error", said).log("cannot {} the shared log; retrying", what);
         }
         message = said;
     }

@@ -35,7 +35,7 @@ public final class SharedLogEngineProvider implements ConsensusProvider {
 
     @Override
     public String description() {
-        return "Consensus on a log that a database or a message broker keeps; --log names it";
+        return "Consensus on an external log in a database or message broker, selected with --log";
     }
 
     @Override
@@ -54,7 +54,7 @@ public final class SharedLogEngineProvider implements ConsensusProvider {
 
     @Override
     public ConsensusNode open(ConfigValues config, ConsensusContext context) {
-        throw new ConfigException("--consensus=shared-log needs a log: name it with --log");
+        throw new ConfigException("--consensus=shared-log needs a log: select one with --log");
     }
 
     @Override
@@ -62,8 +62,7 @@ public final class SharedLogEngineProvider implements ConsensusProvider {
         if (context.bootstrap().alone() != null) {
             throw new ClusterException(
                     Reason.UNSUPPORTED,
-                    "on a shared log no member needs the others: remove them with member remove in place of going on"
-                            + " alone");
+                    "a member on a shared log needs no quorum: use member remove instead of forcing a new cluster");
         }
         Disk disk = context.host().disk();
         PlaceFile file = new PlaceFile(disk, context.directory(), context.identity());
@@ -82,8 +81,8 @@ public final class SharedLogEngineProvider implements ConsensusProvider {
                 throw new ClusterException(
                         Reason.UNSUPPORTED,
                         "the command at index " + entry.index() + " is logged, but not in the state, and the engine "
-                                + name() + " cannot take it: start the member once more where it was, and stop it in"
-                                + " order");
+                                + name() + " cannot import it: start the member on its "
+                                + "original data directory, then stop it cleanly");
             }
             last = Math.max(last, entry.index());
         }

@@ -40,7 +40,7 @@ final class SharedLogMember implements ConsensusNode {
     @Override
     public synchronized void start() {
         if (engine != null || stopped) {
-            throw new IllegalStateException("started before, or closed");
+            throw new IllegalStateException("already started or closed");
         }
         EngineThread begun = new EngineThread(context, log, place, options, self);
         try {
@@ -79,7 +79,7 @@ final class SharedLogMember implements ConsensusNode {
         } else if (running.barriers.add(done, context.host().clock().nanoTime())) {
             running.wake();
         } else {
-            done.failed(new ClusterException(Reason.OVERLOADED, "too many reads wait"));
+            done.failed(new ClusterException(Reason.OVERLOADED, "too many pending reads"));
         }
     }
 

@@ -85,7 +85,7 @@ final class StateTransfer {
     void begin(Progress progress) {
         LOG.atInfo()
                 .addKeyValue("index", progress.applied())
-                .log("the shared log begins behind this member's state; asking for a snapshot");
+                .log("the shared log was trimmed past this member's state; requesting a snapshot");
         waiting = true;
         asked = 0;
         ask();
@@ -96,7 +96,7 @@ final class StateTransfer {
         if (!refusal.isEmpty()) {
             return refusal;
         }
-        return waiting ? "the shared log begins behind this member's state: waiting for another member's" : "";
+        return waiting ? "the shared log was trimmed past this member's state: waiting for a snapshot" : "";
     }
 
     boolean isWaiting() {
@@ -175,7 +175,7 @@ final class StateTransfer {
             spool.forget();
             return;
         } catch (IOException e) {
-            context.host().fatal("the disk refused the place in the shared log: " + e.getMessage(), e);
+            context.host().fatal("cannot save the shared log checkpoint: " + e.getMessage(), e);
         }
         // Use a new task, which runs after the disk write has completed.
         if (!agent.offer(() -> install(head))) {
@@ -192,7 +192,7 @@ final class StateTransfer {
         } catch (IOException e) {
             LOG.atError()
                     .addKeyValue("error", String.valueOf(e.getMessage()))
-                    .log("the snapshot cannot be installed; asking for another");
+                    .log("cannot install the snapshot; requesting another");
         }
         spool.forget();
         if (!waiting) {

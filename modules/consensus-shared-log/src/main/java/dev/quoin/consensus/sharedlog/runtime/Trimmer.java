@@ -114,7 +114,7 @@ final class Trimmer {
             public void failed(ClusterException cause) {
                 LOG.atWarn()
                         .addKeyValue("error", String.valueOf(cause.getMessage()))
-                        .log("cannot trim the shared log; the next time more is trimmed");
+                        .log("cannot trim the shared log; the next trim will include these records");
             }
         });
     }

@@ -46,12 +46,12 @@ public final class OutgoingSnapshots {
         LOG.atInfo()
                 .addKeyValue("to", name)
                 .addKeyValue("index", source.meta().index())
-                .log("sending a snapshot to a member that the shared log does not reach any more");
+                .log("sending a snapshot to a member whose records were trimmed from the shared log");
         peers.sendSnapshot(member, head.encode(), source, new Completion<>() {
             @Override
             public void done(Void nothing) {
                 receiving.remove(member);
-                LOG.atInfo().addKeyValue("to", name).log("the member has taken the snapshot");
+                LOG.atInfo().addKeyValue("to", name).log("the member received the snapshot");
             }
 
             @Override
@@ -60,7 +60,7 @@ public final class OutgoingSnapshots {
                 LOG.atWarn()
                         .addKeyValue("to", name)
                         .addKeyValue("error", String.valueOf(cause.getMessage()))
-                        .log("the snapshot did not arrive; the member asks again");
+                        .log("snapshot transfer failed; the member will request another");
             }
         });
     }

@@ -64,7 +64,7 @@ final class Parts {
         }
         ByteBuffer bytes = ByteBuffer.allocate(length);
         if (open.read(bytes, at) < length) {
-            throw new IOException(path + " ends too early, at offset " + at);
+            throw new IOException(path + " is truncated at offset " + at);
         }
         return bytes.flip();
     }

@@ -58,7 +58,7 @@ public record SnapshotHead(SnapshotMeta meta, long position, Numbering numbering
         try {
             byte version = in.get();
             if (version != VERSION) {
-                throw new IOException("a snapshot of version " + version + ", and this member knows " + VERSION);
+                throw new IOException("unsupported snapshot version " + version + "; this member supports version " + VERSION);
             }
             long index = in.getLong();
             long term = in.getLong();
@@ -70,14 +70,14 @@ public record SnapshotHead(SnapshotMeta meta, long position, Numbering numbering
             in.get(key);
             return new SnapshotHead(new SnapshotMeta(index, term, members), position, numbering, claim, key);
         } catch (BufferUnderflowException e) {
-            throw new IOException("the message ahead of a snapshot ends too early", e);
+            throw new IOException("the snapshot header is truncated", e);
         }
     }
 
     private static Set<Long> ids(ByteBuffer in) throws IOException {
         int count = in.getInt();
         if (count < 0 || count > MOST_MEMBERS) {
-            throw new IOException("a snapshot with " + count + " members");
+            throw new IOException("invalid snapshot header with " + count + " members");
         }
         Set<Long> ids = new HashSet<>();
         for (int i = 0; i < count; i++) {

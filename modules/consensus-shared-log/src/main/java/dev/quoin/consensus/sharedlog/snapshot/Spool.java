@@ -47,7 +47,7 @@ public final class Spool {
      */
     public SnapshotReceiver receive(SnapshotHead head, Consumer<SnapshotHead> arrived) throws IOException {
         if (!busy.compareAndSet(false, true)) {
-            throw new IOException("another snapshot is on its way in");
+            throw new IOException("another snapshot is being received");
         }
         try {
             Parts begun = new Parts(disk, file);

@@ -38,7 +38,7 @@ class LogKeyTest {
         LogKey key = open();
         assertThat(key.isMissing()).isTrue();
         assertThat(key.take(key.create())).isTrue();
-        assertThat(key.take(key.create())).as("a second one").isFalse();
+        assertThat(key.take(key.create())).as("a second key").isFalse();
         LogRecord encrypted = key.encrypt(COMMAND);
         assertThat(encrypted.body()).isNotEqualTo(BODY);
         disk.crash();

@@ -42,7 +42,7 @@ class PlaceFileTest {
         disk.crash();
         assertThat(file.open(30)).isEqualTo(place());
         assertThat(file.open(29).claim().term())
-                .as("a claim behind the state is read again")
+                .as("a claim after the applied index is read again")
                 .isEqualTo(1);
     }
 
@@ -55,11 +55,11 @@ class PlaceFileTest {
     @Test
     void resumesAfterAppliedState() {
         Place place = place().durable(40, 33, 1);
-        assertThat(place.resume(40)).as("what follows has no effect").isEqualTo(33);
+        assertThat(place.resume(40)).as("later records have no effect").isEqualTo(33);
         assertThat(place.resume(50)).isEqualTo(NUMBERING.positionOf(50));
         assertThat(place.resume(35)).as("an older state").isEqualTo(NUMBERING.positionOf(35));
-        assertThat(place.resume(11)).as("the founding was cut off").isEqualTo(1);
-        assertThat(NUMBERING.indexOf(3)).as("behind three founders").isEqualTo(14);
+        assertThat(place.resume(11)).as("the founding record was partly applied").isEqualTo(1);
+        assertThat(NUMBERING.indexOf(3)).as("after three founding members").isEqualTo(14);
     }
 
     @Test
@@ -88,7 +88,7 @@ class PlaceFileTest {
 
     @Test
     void rejectsMissingOrForeignCheckpoint() throws IOException {
-        refused("says nothing of the shared log");
+        refused("has no position in the shared log");
         file.save(place());
         assertThatThrownBy(() -> new PlaceFile(disk, FOLDER, new MemberIdentity(1, 3)).open(30))
                 .hasMessageContaining("belongs to member 2 of cluster 1");

@@ -102,7 +102,7 @@ class OutageTest {
                                 cluster.network().connect(9)));
         stranger.start();
         simulation.runUntil(
-                "it is named",
+                "the foreign cluster is reported",
                 () -> stranger.trouble().contains("the shared log belongs to cluster c1, and not to c2"),
                 SimCluster.PATIENCE);
         assertThat(stranger.status().leaderId()).isZero();
@@ -123,13 +123,13 @@ class OutageTest {
         leader.host().pause();
         SimCluster.Proposal late = cluster.propose(leader, "late");
         simulation.runUntil(
-                "another one leads",
+                "another member is the leader",
                 () -> cluster.leaders().stream().anyMatch(one -> one != leader),
                 SimCluster.PATIENCE);
         leader.host().resume();
         cluster.proposeAndAwait(next, "d");
         cluster.awaitAgreement();
-        simulation.runUntil("it is told", () -> late.dropped().equals("LEADER_CHANGED"), SimCluster.PATIENCE);
+        simulation.runUntil("the proposal is dropped", () -> late.dropped().equals("LEADER_CHANGED"), SimCluster.PATIENCE);
         assertThat(SimCluster.commandsOf(next)).containsExactly("a", "b", "c", "d");
     }
 

@@ -92,7 +92,7 @@ class SeededLogTest {
         SimMember newer = cluster.member(2);
         newer.start();
         simulation.runUntil(
-                "it says so", () -> newer.node().trouble().contains("let this member begin"), SimCluster.PATIENCE);
+                "the member reports the problem", () -> newer.node().trouble().contains("start this member first"), SimCluster.PATIENCE);
         assertThat(SimCluster.commandsOf(newer)).containsExactly("a", "b", "c");
     }
 

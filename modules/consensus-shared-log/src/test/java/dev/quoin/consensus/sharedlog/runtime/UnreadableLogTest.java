@@ -35,8 +35,8 @@ class UnreadableLogTest {
                 () -> leader.node().trouble().contains("under the key"),
                 SimCluster.PATIENCE);
         simulation.runUntil(
-                "it is relieved", () -> encrypting.node().status().leaderId() == encrypting.id(), SimCluster.PATIENCE);
+                "another member takes over", () -> encrypting.node().status().leaderId() == encrypting.id(), SimCluster.PATIENCE);
         simulation.runUntil(
-                "it knows of no leader", () -> leader.node().status().leaderId() == 0, SimCluster.PATIENCE);
+                "the old leader reports no leader", () -> leader.node().status().leaderId() == 0, SimCluster.PATIENCE);
     }
 }

@@ -24,7 +24,7 @@ public final class AboutCommands {
     }
 
     public static Command options(Command root) {
-        return new Command("options", "", "Prints the flags that every command has")
+        return new Command("options", "", "Prints the global flags")
                 .in(Groups.UTILITY)
                 .does(arguments -> {
                     System.out.println("The following options can be passed to any command:\n");

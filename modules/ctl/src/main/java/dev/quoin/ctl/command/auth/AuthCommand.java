@@ -24,7 +24,7 @@ public final class AuthCommand {
                                 .does(arguments -> enable(new Run(arguments))),
                         new Command("disable", "", "Turns authentication off")
                                 .does(arguments -> disable(new Run(arguments))),
-                        new Command("status", "", "Says whether authentication is on")
+                        new Command("status", "", "Shows whether authentication is enabled")
                                 .does(arguments -> status(new Run(arguments))));
     }
 

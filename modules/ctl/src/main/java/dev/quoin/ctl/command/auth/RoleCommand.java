@@ -16,8 +16,8 @@ import java.util.Locale;
 
 /** The {@code role} command and its subcommands. */
 public final class RoleCommand {
-    private static final Flag PREFIX = Flag.bool("prefix", "all keys that begin with the key");
-    private static final Flag FROM_KEY = Flag.bool("from-key", "all keys from the key on, in the order of their bytes");
+    private static final Flag PREFIX = Flag.bool("prefix", "match all keys with this prefix");
+    private static final Flag FROM_KEY = Flag.bool("from-key", "match all keys greater than or equal to this key, in byte order");
 
     private RoleCommand() {}
 
@@ -28,16 +28,16 @@ public final class RoleCommand {
                         new Command("add", "<role name>", "Adds a role").does(arguments -> add(new Run(arguments))),
                         new Command("delete", "<role name>", "Deletes a role")
                                 .does(arguments -> delete(new Run(arguments))),
-                        new Command("get", "<role name>", "Shows what a role permits")
+                        new Command("get", "<role name>", "Shows the permissions of a role")
                                 .does(arguments -> get(new Run(arguments))),
                         new Command("list", "", "Lists the roles").does(arguments -> list(new Run(arguments))),
                         new Command(
                                         "grant-permission",
                                         "[options] <role name> <permission type> <key> [endkey]",
-                                        "Lets a role read or write keys")
+                                        "Grants a permission to a role")
                                 .flags(PREFIX, FROM_KEY)
                                 .does(arguments -> grant(new Run(arguments))),
-                        new Command("revoke-permission", "<role name> <key> [endkey]", "Takes a permission from a role")
+                        new Command("revoke-permission", "<role name> <key> [endkey]", "Revokes a permission from a role")
                                 .flags(PREFIX, FROM_KEY)
                                 .does(arguments -> revoke(new Run(arguments))));
     }

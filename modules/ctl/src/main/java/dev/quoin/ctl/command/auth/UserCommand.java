@@ -20,22 +20,22 @@ public final class UserCommand {
                 .with(
                         new Command("add", "<user name or user:password> [options]", "Adds a user")
                                 .flags(
-                                        Flag.on("interactive", "ask for the password; if false, read it from stdin"),
+                                        Flag.on("interactive", "prompt for the password; if false, read it from stdin"),
                                         Flag.string("new-user-password", "", "the password of the new user"),
-                                        Flag.bool("no-password", "without a password: by certificate only"))
+                                        Flag.bool("no-password", "create a user that authenticates only with a certificate"))
                                 .does(arguments -> add(new Run(arguments))),
                         new Command("delete", "<user name>", "Deletes a user")
                                 .does(arguments -> delete(new Run(arguments))),
                         new Command("get", "<user name> [options]", "Shows a user")
-                                .flags(Flag.bool("detail", "show what the roles of the user permit"))
+                                .flags(Flag.bool("detail", "show the permissions of the user's roles"))
                                 .does(arguments -> get(new Run(arguments))),
                         new Command("list", "", "Lists the users").does(arguments -> list(new Run(arguments))),
                         new Command("passwd", "<user name> [options]", "Changes the password of a user")
-                                .flags(Flag.on("interactive", "ask for the password; if false, read it from stdin"))
+                                .flags(Flag.on("interactive", "prompt for the password; if false, read it from stdin"))
                                 .does(arguments -> changePassword(new Run(arguments))),
-                        new Command("grant-role", "<user name> <role name>", "Gives a role to a user")
+                        new Command("grant-role", "<user name> <role name>", "Grants a role to a user")
                                 .does(arguments -> grant(new Run(arguments))),
-                        new Command("revoke-role", "<user name> <role name>", "Takes a role from a user")
+                        new Command("revoke-role", "<user name> <role name>", "Revokes a role from a user")
                                 .does(arguments -> revoke(new Run(arguments))));
     }
 

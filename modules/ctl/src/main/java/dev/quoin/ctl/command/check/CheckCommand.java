@@ -28,7 +28,7 @@ public final class CheckCommand {
     private static final Map<String, String> NAMES = Map.of("small", "s", "medium", "m", "large", "l", "xLarge", "xl");
     private static final Flag COMPACT = Flag.bool("auto-compact", "compact the history of the check afterwards");
     private static final Flag DEFRAGMENT = Flag.bool("auto-defrag", "defragment the members afterwards");
-    private static final Flag LOAD = Flag.string("load", "s", "how much load to make: s, m, l or xl (small to xLarge)");
+    private static final Flag LOAD = Flag.string("load", "s", "workload size: s, m, l or xl (small to xLarge)");
 
     private CheckCommand() {}
 
@@ -36,21 +36,21 @@ public final class CheckCommand {
         return new Command("check", "<subcommand>", "Checks the performance of a cluster")
                 .in(Groups.UTILITY)
                 .with(
-                        new Command("perf", "[options]", "Writes for a minute, and judges the speed")
+                        new Command("perf", "[options]", "Checks write throughput and latency for 60 seconds")
                                 .flags(
                                         LOAD,
                                         Flag.string(
-                                                "prefix", "/etcdctl-check-perf/", "what the written keys begin with"),
+                                                "prefix", "/etcdctl-check-perf/", "prefix of the written keys"),
                                         COMPACT,
                                         DEFRAGMENT)
                                 .does(arguments -> PerfCheck.run(new Run(arguments), load(new Run(arguments)))),
-                        new Command("datascale", "[options]", "Writes many keys, and says how much memory they take")
+                        new Command("datascale", "[options]", "Writes many keys and reports the memory used")
                                 .flags(
                                         LOAD,
                                         Flag.string(
                                                 "prefix",
                                                 "/etcdctl-check-datascale/",
-                                                "what the written keys begin with"),
+                                                "prefix of the written keys"),
                                         COMPACT,
                                         DEFRAGMENT)
                                 .does(arguments -> DatascaleCheck.run(new Run(arguments), load(new Run(arguments)))));

@@ -20,13 +20,13 @@ public final class DowngradeCommand {
         return new Command("downgrade", "<TARGET_VERSION>", "Prepares the cluster for an older version")
                 .in(Groups.CLUSTER)
                 .with(
-                        new Command("validate", "<TARGET_VERSION>", "Says whether a downgrade is possible")
+                        new Command("validate", "<TARGET_VERSION>", "Checks whether a downgrade is possible")
                                 .does(arguments ->
                                         run(arguments, "validate", DowngradeAction.VALIDATE, version(arguments))),
-                        new Command("enable", "<TARGET_VERSION>", "Begins a downgrade")
+                        new Command("enable", "<TARGET_VERSION>", "Starts a downgrade")
                                 .does(arguments ->
                                         run(arguments, "enable", DowngradeAction.ENABLE, version(arguments))),
-                        new Command("cancel", "", "Ends a downgrade that was begun")
+                        new Command("cancel", "", "Cancels a downgrade in progress")
                                 .does(arguments -> run(arguments, "cancel", DowngradeAction.CANCEL, "")));
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
 
 /** The {@code endpoint} command and its subcommands. */
 public final class EndpointCommand {
-    static final Flag CLUSTER = Flag.bool("cluster", "ask every member of the cluster, not only the endpoints given");
+    static final Flag CLUSTER = Flag.bool("cluster", "query all members of the cluster, not only the given endpoints");
 
     private EndpointCommand() {}
 
@@ -26,13 +26,13 @@ public final class EndpointCommand {
                 .in(Groups.CLUSTER)
                 .inheritedFlags(CLUSTER)
                 .with(
-                        new Command("health", "", "Checks that each endpoint serves")
+                        new Command("health", "", "Checks the health of each endpoint")
                                 .does(arguments -> HealthCheck.run(new Run(arguments))),
-                        new Command("status", "", "Prints the state of each endpoint")
+                        new Command("status", "", "Prints the status of each endpoint")
                                 .describe(
-                                        "Prints the state of each endpoint. The simple format prints its endpoint, id, "
-                                                + "versions, sizes, whether it leads or learns, term, indexes, errors and "
-                                                + "downgrade, separated by commas.")
+                                        "Prints the status of each endpoint. The simple format prints the "
+                                + "endpoint, ID, versions, sizes, whether it is the leader or a learner, "
+                                + "term, indexes, errors and downgrade status, separated by commas.")
                                 .does(arguments -> status(new Run(arguments))),
                         new Command("hashkv", "", "Prints the hash of the history at each endpoint")
                                 .inheritedFlags(Flag.number("rev", 0, "the last revision to hash (0 for the newest)"))

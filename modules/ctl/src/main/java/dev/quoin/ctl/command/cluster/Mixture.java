@@ -27,7 +27,7 @@ final class Mixture {
         if (!etcds.isEmpty() && !quoins.isEmpty()) {
             run.err()
                     .println("The cluster is mixed: " + String.join(", ", etcds) + " etcd; " + String.join(", ", quoins)
-                            + " Quoin. Meanwhile a member that lost its data directory is not recognised.");
+                            + " Quoin. A mixed cluster cannot detect that a member has lost its data directory.");
         }
     }
 }

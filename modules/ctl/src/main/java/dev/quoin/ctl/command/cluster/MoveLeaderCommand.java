@@ -19,7 +19,7 @@ public final class MoveLeaderCommand {
     private MoveLeaderCommand() {}
 
     public static Command command() {
-        return new Command("move-leader", "<transferee-member-id>", "Hands leadership to another member")
+        return new Command("move-leader", "<transferee-member-id>", "Transfers leadership to another member")
                 .in(Groups.CLUSTER)
                 .does(arguments -> move(new Run(arguments)));
     }

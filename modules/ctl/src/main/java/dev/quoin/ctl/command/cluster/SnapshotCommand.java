@@ -21,13 +21,14 @@ public final class SnapshotCommand {
         return new Command("snapshot", "<subcommand>", "Takes snapshots of a member")
                 .in(Groups.CLUSTER)
                 .with(new Command("save", "<filename>", "Writes a snapshot of a member to a file")
-                        .describe("Writes a snapshot of a member to a file. It takes as long as it takes, unless "
-                                + "--command-timeout is given. The file has its name only when it is complete.")
+                        .describe("Writes a snapshot of a member to a file. There is no timeout "
+                                + "unless --command-timeout is given. The data goes to a "
+                                + "temporary file, which is renamed when it is complete.")
                         .flags(Flag.string(
                                 "encrypt-with",
                                 "",
-                                "file of keys, of which the first encrypts the snapshot; quoinutl reads it with"
-                                        + " --decrypt-with"))
+                                "key file whose first key encrypts the snapshot; "
+                                + "pass it to quoinutl with --decrypt-with"))
                         .does(arguments -> save(new Run(arguments))));
     }
 

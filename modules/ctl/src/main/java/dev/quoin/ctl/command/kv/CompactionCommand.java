@@ -18,7 +18,7 @@ public final class CompactionCommand {
     public static Command command() {
         return new Command("compaction", "[options] <revision>", "Compacts the history up to a revision")
                 .in(Groups.KEYS)
-                .flags(Flag.bool("physical", "wait until the old revisions are gone from the disk, too"))
+                .flags(Flag.bool("physical", "wait until the old revisions are physically removed"))
                 .does(arguments -> compact(new Run(arguments)));
     }
 

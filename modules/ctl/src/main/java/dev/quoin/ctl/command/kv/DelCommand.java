@@ -23,9 +23,9 @@ public final class DelCommand {
         return new Command("del", "[options] <key> [range_end]", "Removes a key, or the keys of a range")
                 .in(Groups.KEYS)
                 .flags(
-                        Flag.bool("prefix", "all keys that begin with the key"),
-                        Flag.bool("prev-kv", "print what is removed"),
-                        Flag.bool("from-key", "all keys from the key on, in the order of their bytes"),
+                        Flag.bool("prefix", "match all keys with this prefix"),
+                        Flag.bool("prev-kv", "print the deleted keys and values"),
+                        Flag.bool("from-key", "match all keys greater than or equal to this key, in byte order"),
                         Flag.bool("range", "delete a range without the safety delay"))
                 .does(arguments -> delete(new Run(arguments)));
     }

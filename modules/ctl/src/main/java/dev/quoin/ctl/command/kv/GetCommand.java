@@ -26,21 +26,21 @@ public final class GetCommand {
                 .in(Groups.KEYS)
                 .flags(
                         Flag.string("consistency", "l", "linearizable (l) or serializable (s)"),
-                        Flag.string("order", "", "order of the results: ASCEND or DESCEND (ASCEND unless given)"),
-                        Flag.string("sort-by", "", "what to sort by: CREATE, KEY, MODIFY, VALUE or VERSION"),
-                        Flag.number("limit", 0, "the largest number of results (0 for all)"),
-                        Flag.bool("prefix", "all keys that begin with the key"),
-                        Flag.bool("from-key", "all keys from the key on, in the order of their bytes"),
+                        Flag.string("order", "", "order of the results: ASCEND or DESCEND (ASCEND by default)"),
+                        Flag.string("sort-by", "", "sort target: CREATE, KEY, MODIFY, VALUE or VERSION"),
+                        Flag.number("limit", 0, "maximum number of results (0 for all)"),
+                        Flag.bool("prefix", "match all keys with this prefix"),
+                        Flag.bool("from-key", "match all keys greater than or equal to this key, in byte order"),
                         Flag.number("rev", 0, "the revision to read (0 for the newest)"),
-                        Flag.bool("keys-only", "leave the values out"),
-                        Flag.bool("count-only", "print only how many there are, with --write-out=fields"),
+                        Flag.bool("keys-only", "print only the keys"),
+                        Flag.bool("count-only", "print only the number of keys, with --write-out=fields"),
                         Flag.bool("print-value-only", "print only the values, with --write-out=simple"),
                         Flag.number("min-create-rev", 0, "only keys that were created at this revision or later"),
                         Flag.number("max-create-rev", 0, "only keys that were created at this revision or earlier"),
                         Flag.number("min-mod-rev", 0, "only keys that were last changed at this revision or later"),
                         Flag.number("max-mod-rev", 0, "only keys that were last changed at this revision or earlier"),
-                        Flag.bool("stream", "stream the answer in chunks (RangeStream)"),
-                        Flag.string("decode", "", "print values as what they are: k8s for Kubernetes objects"))
+                        Flag.bool("stream", "stream the response in chunks (RangeStream)"),
+                        Flag.string("decode", "", "decode values: k8s for Kubernetes objects"))
                 .does(arguments -> get(new Run(arguments)));
     }
 

@@ -40,8 +40,8 @@ public final class PutCommand {
                         """)
                 .in(Groups.KEYS)
                 .flags(
-                        Flag.string("lease", "0", "id of the lease, in hexadecimal digits, that the key hangs on"),
-                        Flag.bool("prev-kv", "print what stood there before"),
+                        Flag.string("lease", "0", "hexadecimal ID of the lease to attach the key to"),
+                        Flag.bool("prev-kv", "print the previous key and value"),
                         Flag.bool("ignore-value", "keep the value, change only the lease"),
                         Flag.bool("ignore-lease", "keep the lease, change only the value"))
                 .does(arguments -> put(new Run(arguments)));

@@ -30,8 +30,8 @@ public final class LeaseCommand {
                                 .flags(Flag.bool("keys", "print the keys attached to the lease"))
                                 .does(arguments -> timeToLive(new Run(arguments))),
                         new Command("list", "", "Lists the leases").does(arguments -> list(new Run(arguments))),
-                        new Command("keep-alive", "[options] <leaseID>", "Renews a lease until it is gone")
-                                .flags(Flag.bool("once", "renew it once and end"))
+                        new Command("keep-alive", "[options] <leaseID>", "Keeps a lease alive until it expires or is revoked")
+                                .flags(Flag.bool("once", "renew the lease once and exit"))
                                 .does(arguments -> keepAlive(new Run(arguments))));
     }
 

@@ -29,9 +29,9 @@ public final class LockCommand {
     private LockCommand() {}
 
     public static Command command() {
-        return new Command("lock", "<lockname> [exec-command arg1 arg2 ...]", "Holds a lock, while a command runs")
+        return new Command("lock", "<lockname> [exec-command arg1 arg2 ...]", "Acquires a lock, and optionally runs a command under it")
                 .in(Groups.CONCURRENCY)
-                .flags(Flag.number("ttl", SECONDS, "seconds after which the lock of a dead process is free again"))
+                .flags(Flag.number("ttl", SECONDS, "seconds until the lock is released if this process dies"))
                 .does(arguments -> lock(new Run(arguments)));
     }
 

@@ -14,13 +14,13 @@ final class Exchange {
         out.println();
         out.println("On the machine of " + member.name() + ", "
                 + Raw.ofText(String.join(",", member.member().getPeerURLsList())) + ", with "
-                + HumanBytes.format(member.status().getDbSize()) + " free below /var/lib:");
-        out.println("  # go on only if these checks pass");
+                + HumanBytes.format(member.status().getDbSize()) + " free in /var/lib:");
+        out.println("  # continue only if these checks pass");
         out.println("  " + roomCheck(member.status().getDbSize()));
         if (wanted == Program.QUOIN) {
             out.println("  " + supervisor.settingsCheck());
         }
-        out.println("  # the exchange");
+        out.println("  # migrate the member");
         if (member.leads() && survey.members().size() > 1) {
             Seen other = survey.members().stream()
                     .filter(seen -> !seen.leads())
@@ -32,7 +32,7 @@ final class Exchange {
 
         supervisor.commands(wanted, version).forEach(command -> out.println("  " + command));
         if (survey.members().size() == 1) {
-            out.println("Nobody is served meanwhile, as there is no other member.");
+            out.println("The cluster is unavailable during this step, because it has no other member.");
         }
     }
 

@@ -39,9 +39,9 @@ record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
             try {
                 hashes.add(seen.hash(run, revision));
             } catch (TlsException e) {
-                failures.add(seen.name() + " tells no hash: " + e.getMessage());
+                failures.add(seen.name() + " returned no hash: " + e.getMessage());
             } catch (RpcException e) {
-                failures.add(seen.name() + " tells no hash: " + e.text());
+                failures.add(seen.name() + " returned no hash: " + e.text());
             }
         }
         return new HashComparison(hashes, failures);
@@ -57,7 +57,8 @@ record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
         }
         if (!isPossible()) {
             return List.of(
-                    "the hashes cannot be compared, because they follow different compactions: put a key, and try again");
+                    "the hashes cannot be compared, because the members have "
+                            + "different compact revisions: put a key, and try again");
         }
         return allHaveSame(HashKVResponse::getHash)
                 ? List.of()

@@ -22,18 +22,19 @@ public final class MigrateClusterCommand {
     public static Command command() {
         return new Command(
                         "migrate-cluster", "[options]", "Guides a migration between etcd and Quoin, member by member")
-                .describe("Looks at a running cluster, says what stands in the way, and prints the commands that "
-                        + "exchange one member after the other. It goes on when the member serves again, has caught up "
+                .describe("Checks a running cluster, reports any problems that block a "
+                        + "migration, and prints the commands that migrate one member at a time. "
+                        + "It continues when the member is serving again, has caught up "
                         + "and has the same hash as the others. It runs none of the commands itself.")
                 .in(Groups.OVERVIEW)
                 .flags(
-                        Flag.string("to", "quoin", "what the members are to become: quoin, or etcd for the way back"),
+                        Flag.string("to", "quoin", "migration target: quoin, or etcd to roll back"),
                         Flag.bool("kubeadm", "the members are static pods of kubeadm, not services of systemd"),
                         Flag.string(
                                 "etcd-version",
                                 "",
                                 "with --to=etcd, the oldest etcd that will run: 3.5, 3.6 or 3.7; by default the lowest version in the cluster"),
-                        Flag.bool("check", "say what stands in the way and what comes next, and end"),
+                        Flag.bool("check", "report blocking problems and the next step, then exit"),
                         Flag.duration("step-timeout", "1h", "how long to wait for one member"))
                 .does(arguments -> migrate(new Run(arguments)));
     }
@@ -77,13 +78,13 @@ public final class MigrateClusterCommand {
 
     private static void requireReady(List<String> obstacles) {
         if (!obstacles.isEmpty()) {
-            throw ExitException.of(ExitCode.ERROR, "this stands in the way:\n  " + String.join("\n  ", obstacles));
+            throw ExitException.of(ExitCode.ERROR, "the migration is blocked:\n  " + String.join("\n  ", obstacles));
         }
     }
 
     /** Waits until the member runs the target program and all checks pass. */
     private static void await(Run run, Survey before, long member, Program wanted, Duration patience) {
-        run.out().println("Waiting until it serves as " + wanted.text + " ...");
+        run.out().println("Waiting until the member runs " + wanted.text + " ...");
         long end = System.nanoTime() + patience.toNanos();
         String told = "";
         while (true) {
@@ -94,7 +95,7 @@ public final class MigrateClusterCommand {
                     survey.members().stream().anyMatch(seen -> seen.member().getID() == member && seen.isA(wanted));
             List<String> obstacles = done ? survey.obstacles(run) : List.of();
             if (done && obstacles.isEmpty()) {
-                run.out().println("It does, has caught up, and has the same hash.");
+                run.out().println("The member is serving, has caught up, and has the same hash.");
                 run.out().println();
                 return;
             }
@@ -106,7 +107,9 @@ public final class MigrateClusterCommand {
             if (System.nanoTime() - end > 0) {
                 throw ExitException.of(
                         ExitCode.ERROR,
-                        "it did not within --step-timeout; begin again to go on, or undo the step: the former data directory may be used again only if the new program has never run");
+                        "the member was not ready within --step-timeout; rerun this "
+                                + "command to continue, or undo the step: the old data directory "
+                                + "may be reused only if the new program has never run");
             }
             pause();
         }

@@ -65,12 +65,12 @@ final class PeerCertificate implements X509TrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         shown = chain[0];
-        throw new CertificateException("nobody is trusted");
+        throw new CertificateException("the certificate is only inspected, not trusted");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        throw new CertificateException("nobody is trusted");
+        throw new CertificateException("the certificate is only inspected, not trusted");
     }
 
     @Override

@@ -64,7 +64,7 @@ record Survey(List<Seen> members) {
         for (Seen seen : members) {
             StatusResponse status = seen.status();
             if (seen.program() == null) {
-                found.add(seen.name() + " does not answer: " + seen.error());
+                found.add(seen.name() + " does not respond: " + seen.error());
                 continue;
             }
             if (status.getIsLearner()) {
@@ -72,12 +72,12 @@ record Survey(List<Seen> members) {
             }
             if (!status.getVersion().matches(KNOWN)) {
                 found.add(seen.name() + " serves version " + Raw.ofText(status.getVersion())
-                        + ": bring it to 3.5, 3.6 or 3.7 first");
+                        + ": upgrade it to 3.5, 3.6 or 3.7 first");
             }
             if (status.getDowngradeInfo().getEnabled()) {
                 found.add("the cluster is being downgraded to "
                         + Raw.ofText(status.getDowngradeInfo().getTargetVersion())
-                        + ": let that end, or cancel it with downgrade cancel");
+                        + ": wait for the downgrade to finish, or cancel it with downgrade cancel");
             }
             status.getErrorsList().forEach(error -> found.add(seen.name() + " reports: " + Raw.ofText(error)));
             if (committed - status.getRaftAppliedIndex() > MOST_LAG) {
@@ -120,9 +120,9 @@ record Survey(List<Seen> members) {
             run.out()
                     .println("  " + seen.name() + ": "
                             + (program == null
-                                    ? "does not answer"
+                                    ? "does not respond"
                                     : program.text + " " + Raw.ofText(status.getVersion())
-                                            + (seen.leads() ? ", leads" : "") + ", "
+                                            + (seen.leads() ? ", leader" : "") + ", "
                                             + HumanBytes.format(status.getDbSize())));
         }
     }

@@ -22,20 +22,20 @@ public final class MirrorCommand {
         return new Command("make-mirror", "[options] <destination>", "Mirrors keys to another cluster, continuously")
                 .in(Groups.UTILITY)
                 .flags(
-                        Flag.string("prefix", "", "copy only keys that begin so"),
-                        Flag.number("rev", 0, "copy only what changes from this revision on"),
+                        Flag.string("prefix", "", "mirror only keys with this prefix"),
+                        Flag.number("rev", 0, "mirror only changes from this revision on"),
                         new Flag(
                                 "max-txn-ops",
                                 "",
                                 Flag.Type.UINT,
                                 "128",
-                                "the largest number of changes in one request"),
-                        Flag.string("dest-prefix", "", "what keys begin with at the destination instead"),
-                        Flag.bool("no-dest-prefix", "leave the prefix out at the destination"),
-                        Flag.string("dest-cert", "", "file of the client's certificate for the destination"),
-                        Flag.string("dest-key", "", "file of the key of that certificate"),
+                                "maximum number of operations per transaction"),
+                        Flag.string("dest-prefix", "", "prefix that replaces --prefix at the destination"),
+                        Flag.bool("no-dest-prefix", "strip the prefix at the destination"),
+                        Flag.string("dest-cert", "", "client certificate file for the destination"),
+                        Flag.string("dest-key", "", "private key file for --dest-cert"),
                         Flag.string(
-                                "dest-cacert", "", "file of the certificates that the destination must be signed by"),
+                                "dest-cacert", "", "CA certificate file that verifies the destination"),
                         Flag.on(
                                 "dest-insecure-transport",
                                 "connect without TLS to a destination whose URL has no https"),

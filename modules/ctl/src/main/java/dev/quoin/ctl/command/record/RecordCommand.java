@@ -48,18 +48,19 @@ public final class RecordCommand {
     }
 
     public static Command command() {
-        return new Command("record", "[options]", "Prints the requests that a member carries out, as JSON lines")
+        return new Command("record", "[options]", "Prints the requests that a member applies, as JSON lines")
                 .describe(
-                        "Prints every request that changes keys or leases on the first endpoint, a member of Quoin, as "
-                                + "it is carried out, until the command is interrupted. The first line says where the recording "
-                                + "begins, the last one has the hash of all keys, for replay to compare. Only root may record.")
+                        "Prints every request that changes keys or leases as it is applied, until the "
+                                + "command is interrupted. The first endpoint is recorded and must be a Quoin "
+                                + "member. The first line has the start revision. The last line has the hash of "
+                                + "all keys, which replay compares. Only root may record.")
                 .example("quoinctl record --for=10m > traffic.jsonl")
                 .in(Groups.OVERVIEW)
                 .flags(
-                        Flag.bool("without-values", "leave values out, and keep their sizes"),
-                        Flag.number("after", 0, "leave out what stands in a state of this revision already"),
-                        Flag.number("requests", 0, "end after so many requests (0 for never)"),
-                        Flag.duration("for", "0s", "end after this time (0 for never)"))
+                        Flag.bool("without-values", "record the size of each value instead of the value"),
+                        Flag.number("after", 0, "skip requests that the state at this revision already includes"),
+                        Flag.number("requests", 0, "stop after this many requests (0 for no limit)"),
+                        Flag.duration("for", "0s", "stop after this duration (0 for no limit)"))
                 .does(arguments -> new RecordCommand(new Run(arguments)).record());
     }
 
@@ -74,7 +75,7 @@ public final class RecordCommand {
             listen(listening, time.isZero() ? Limit.none() : Limit.in(time));
         } catch (RpcException e) {
             if (!stopped.isDone() && !(e.isTimeout() && !time.isZero())) {
-                throw run.failure(ExitCode.INTERRUPTED, "the recording has no end", e);
+                throw run.failure(ExitCode.INTERRUPTED, "the recording is incomplete", e);
             }
         }
         try (Client asking = run.open(member)) {
@@ -110,7 +111,7 @@ public final class RecordCommand {
         print("begin", line);
         if (after > 0 && after < from) {
             run.err()
-                    .println("Warning: the member is at revision " + from + " already; what it did after revision "
+                    .println("Warning: the member is at revision " + from + " already; the history after revision "
                             + after + " is missing");
         }
     }

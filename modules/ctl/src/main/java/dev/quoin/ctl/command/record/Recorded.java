@@ -34,7 +34,7 @@ record Recorded(long index, long time, String user, long revision, String error,
                         && field.getKey().getNumber() != InternalRaftRequest.HEADER_FIELD_NUMBER)
                 .map(field -> (Message) field.getValue())
                 .findFirst()
-                .orElseThrow(() -> new InvalidProtocolBufferException("an entry of the log without a request"));
+                .orElseThrow(() -> new InvalidProtocolBufferException("log entry without a request"));
         return new Recorded(
                 told.getIndex(),
                 told.getTime(),

@@ -84,7 +84,7 @@ final class Recording implements AutoCloseable {
             String text = lines.readLine();
             return text == null ? null : JsonParser.parseString(text).getAsJsonObject();
         } catch (JsonParseException | IllegalStateException e) {
-            throw wrong("no JSON object");
+            throw wrong("not a JSON object");
         } catch (IOException e) {
             throw wrong(Reason.of(e));
         }

@@ -114,7 +114,7 @@ final class Replay {
             return;
         }
         if (end == null) {
-            run.err().println("Warning: the recording has no end, and so no hash to compare with");
+            run.err().println("Warning: the recording has no end line, so the hash is not compared");
         }
         if (end == null || !end.has("hash")) {
             return;

@@ -15,21 +15,22 @@ public final class ReplayCommand {
     private ReplayCommand() {}
 
     public static Command command() {
-        return new Command("replay", "[options] <file>", "Sends recorded requests to another cluster, and compares")
+        return new Command("replay", "[options] <file>", "Replays recorded requests and compares the results")
                 .describe(
-                        "Sends what record has printed to the cluster of --endpoints, an etcd or a Quoin, at the pace "
-                                + "at which it was recorded. Compares the answers, and at the end the hash of all keys. Ends "
-                                + "with 1 where anything differs. What the target's state holds already is left out, so that a "
-                                + "recording can follow a restored snapshot. A dash stands for the standard input.")
+                        "Sends a recording to the etcd or Quoin cluster at --endpoints, at the "
+                                + "recorded pace. Compares the responses and the final hash of all keys, "
+                                + "and exits with code 1 if anything differs. Requests that the target "
+                                + "already includes are skipped, so a recording can follow a restored "
+                                + "snapshot. If the file is -, reads standard input.")
                 .example("quoinctl --endpoints=127.0.0.1:22379 replay --speed=0 traffic.jsonl")
                 .in(Groups.OVERVIEW)
                 .flags(
-                        Flag.string("speed", "1", "how many times as fast as recorded (0 for without pauses)"),
+                        Flag.string("speed", "1", "speed relative to the recording (0 for no pauses)"),
                         Flag.number(
                                 "in-flight",
                                 1,
-                                "the most requests at a time; with more than 1, those on different keys may change "
-                                        + "places, and revisions and hashes are not compared"))
+                                "maximum number of concurrent requests; above 1, requests on different "
+                                + "keys may be reordered, and revisions and hashes are not compared"))
                 .does(arguments -> replay(new Run(arguments)));
     }
 
@@ -59,6 +60,6 @@ public final class ReplayCommand {
         } catch (NumberFormatException e) {
             // Reported below.
         }
-        throw ExitException.badArguments("--speed must be a number from 0 on, not \"" + text + "\"");
+        throw ExitException.badArguments("--speed must be a non-negative number, not \"" + text + "\"");
     }
 }

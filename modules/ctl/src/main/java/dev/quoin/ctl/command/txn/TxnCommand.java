@@ -21,12 +21,12 @@ public final class TxnCommand {
     public static Command command() {
         return new Command("txn", "[options]", "Runs requests in one transaction, with conditions")
                 .describe("""
-                        Reads conditions and requests from standard input, and carries the requests out as one.
+                        Reads conditions and requests from standard input, and runs the requests atomically.
 
                         Three lists are read, and an empty line ends each of them:
                           1. conditions
-                          2. the requests (get, put, del) that are carried out if all conditions hold
-                          3. the requests that are carried out otherwise
+                          2. the requests (get, put, del) that run if all conditions hold
+                          3. the requests that run otherwise
 
                         A condition names a property of a key, compares it, and gives the value in quotes:
 

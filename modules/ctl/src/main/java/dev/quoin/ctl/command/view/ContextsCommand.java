@@ -33,7 +33,7 @@ public final class ContextsCommand {
                                 .describe("Stores the global flags that are given, such as --endpoints and --user, "
                                         + "under a name. The file is readable by its owner only.")
                                 .does(ContextsCommand::set),
-                        new Command("use", "<name>", "Makes a context the one that is used where none is named")
+                        new Command("use", "<name>", "Sets the default context")
                                 .does(ContextsCommand::use),
                         new Command("show", "<name>", "Shows a context, without its secrets")
                                 .does(ContextsCommand::show),
@@ -91,7 +91,7 @@ public final class ContextsCommand {
     private static void use(Arguments arguments) {
         String name = name(arguments);
         withFile(contexts -> expect(contexts.use(name), name));
-        System.out.println("Context " + Raw.ofText(name) + " is used from now on");
+        System.out.println("Context " + Raw.ofText(name) + " is now the default");
     }
 
     private static void remove(Arguments arguments) {
@@ -124,7 +124,7 @@ public final class ContextsCommand {
     private static void expect(boolean found, String name) {
         if (!found) {
             throw ExitException.badArguments(
-                    "no context " + Raw.ofText(name) + ": contexts list prints those there are");
+                    "no context " + Raw.ofText(name) + ": see contexts list");
         }
     }
 }

@@ -32,11 +32,11 @@ public final class DiffCommand {
     public static Command command() {
         return new Command("diff", "<prefix> <revision> [revision]", "Shows what changed between two revisions")
                 .describe("Shows which keys below a prefix were added (+), removed (-) and changed (~) between two "
-                        + "revisions. Without a second revision, the newest is taken.")
+                        + "revisions. Without a second revision, the latest is used.")
                 .in(Groups.OVERVIEW)
                 .flags(
                         Flag.bool("values", "show the values, too"),
-                        Flag.bool("exit-code", "end with exit code 1 if there is a difference"))
+                        Flag.bool("exit-code", "exit with code 1 if there is a difference"))
                 .does(arguments -> diff(new Run(arguments)));
     }
 

@@ -17,7 +17,7 @@ public final class LsCommand {
         return new Command("ls", "[prefix]", "Shows keys as a tree, and counts them")
                 .in(Groups.OVERVIEW)
                 .flags(
-                        Flag.string("separator", "/", "what stands between the parts of a key"),
+                        Flag.string("separator", "/", "separator between the segments of a key"),
                         Flag.number("depth", 2, "how many levels to show below the prefix"),
                         Flag.number("rev", 0, "the revision to read (0 for the newest)"))
                 .does(arguments -> list(new Run(arguments)));
@@ -37,7 +37,7 @@ public final class LsCommand {
             }
             tree.print(run.out(), prefix);
             if (!room) {
-                run.err().println("More folders than can be shown: give a longer prefix, or a smaller --depth.");
+                run.err().println("Too many entries to show: give a longer prefix, or a smaller --depth.");
             }
         });
     }

@@ -47,7 +47,7 @@ final class Question<T> {
     T answer(long until, Duration valid, Function<Duration, T> silence) throws InterruptedException {
         CompletableFuture<T> awaited = answer;
         if (awaited == null) {
-            throw new IllegalStateException("nothing was asked");
+            throw new IllegalStateException("no query is pending");
         }
         try {
             T given = awaited.get(Math.max(0, until - System.nanoTime()), TimeUnit.NANOSECONDS);

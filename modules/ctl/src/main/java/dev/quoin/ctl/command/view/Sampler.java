@@ -75,7 +75,7 @@ final class Sampler implements AutoCloseable {
         }
         samples.sort(STARTED_FIRST);
         double readMillis = read.answer(until, valid, waited -> -1.0);
-        List<String> raised = alarms.answer(until, valid, waited -> List.of("unknown (no answer)"));
+        List<String> raised = alarms.answer(until, valid, waited -> List.of("unknown (no response)"));
         members = list.answer(until, valid, waited -> now);
         return new Sample(System.nanoTime(), samples, raised, readMillis);
     }
@@ -117,7 +117,7 @@ final class Sampler implements AutoCloseable {
     }
 
     private static MemberSample silent(Member member, Duration waited) {
-        return down(member, String.format(Locale.ROOT, "no answer for %.1f s", waited.toMillis() / 1e3));
+        return down(member, String.format(Locale.ROOT, "no response for %.1f s", waited.toMillis() / 1e3));
     }
 
     /** Describes a member that was added but has never started, so it has no name or client URLs yet. */

@@ -27,13 +27,14 @@ public final class TopCommand {
     private TopCommand() {}
 
     public static Command command() {
-        return new Command("top", "", "Shows the members and what they do, live")
-                .describe("Shows the members, who leads, how far each lags, rates, latencies and alarms, again and "
-                        + "again until q is typed. Where the output is no terminal, it is shown once.")
+        return new Command("top", "", "Shows a live view of the members")
+                .describe("Shows each member's role and lag, and the cluster's "
+                        + "rates, latencies and alarms. Refreshes until you press q. "
+                        + "If the output is not a terminal, prints once.")
                 .in(Groups.OVERVIEW)
                 .flags(
-                        Flag.duration("interval", "2s", "time between two looks"),
-                        Flag.bool("once", "show it once and end"),
+                        Flag.duration("interval", "2s", "refresh interval"),
+                        Flag.bool("once", "print once and exit"),
                         Flag.bool("prefixes", "show which keys change most (watches all keys)"))
                 .does(arguments -> top(new Run(arguments)));
     }
@@ -42,7 +43,7 @@ public final class TopCommand {
         run.arguments().expect(0, 0, "top takes no arguments");
         Duration interval = run.flags().duration("interval");
         if (interval.compareTo(SHORTEST) < 0) {
-            throw ExitException.badArguments("--interval must be 100ms at least");
+            throw ExitException.badArguments("--interval must be at least 100ms");
         }
         // Read the configuration once, because it may prompt for a password.
         ClientConfig config = run.config();

@@ -31,9 +31,9 @@ public final class WatchCommand {
                 .flags(
                         Flag.bool("interactive", "read watches from standard input")
                                 .letter("i"),
-                        Flag.bool("prefix", "all keys that begin with the key"),
-                        Flag.number("rev", 0, "the revision to begin at (0 for now)"),
-                        Flag.bool("prev-kv", "print what stood there before, too"),
+                        Flag.bool("prefix", "match all keys with this prefix"),
+                        Flag.number("rev", 0, "the revision to start at (0 for now)"),
+                        Flag.bool("prev-kv", "also print the previous key and value"),
                         Flag.bool("progress-notify", "print progress notifications"))
                 .does(arguments -> watch(new Run(arguments)));
     }

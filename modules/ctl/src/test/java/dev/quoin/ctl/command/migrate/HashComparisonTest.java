@@ -20,8 +20,8 @@ class HashComparisonTest {
     @Test
     void hashesThatWereNotComparedDoNotCountAsEqual() {
         assertThat(obstacles(hash(7, 3), hash(8, 4))).singleElement().asString().contains("cannot be compared");
-        assertThat(new HashComparison(List.of(hash(7, 3)), List.of("m2 tells no hash")).obstacles())
-                .containsExactly("m2 tells no hash");
+        assertThat(new HashComparison(List.of(hash(7, 3)), List.of("m2 returned no hash")).obstacles())
+                .containsExactly("m2 returned no hash");
     }
 
     private static List<String> obstacles(HashKVResponse... hashes) {

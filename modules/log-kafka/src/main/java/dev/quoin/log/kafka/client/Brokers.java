@@ -37,7 +37,7 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
     public static Brokers of(List<String> servers, String client, Duration patience, Optional<Path> file) {
         for (String server : servers) {
             if (!server.matches(".+:\\d{1,5}")) {
-                throw new ConfigException("--kafka-servers: not like broker:9092: " + server);
+                throw new ConfigException("--kafka-servers: not of the form host:port: " + server);
             }
         }
         if (servers.isEmpty()) {
@@ -130,7 +130,7 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
 
     /** Wraps a Kafka error in an exception that names the brokers. */
     public ClusterException failure(Reason reason, Throwable cause) {
-        String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("no answer");
+        String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("no response");
         return new ClusterException(reason, String.valueOf(failure(reason, said).getMessage()), cause);
     }
 }

@@ -39,11 +39,11 @@ public record Database(
     public static Database of(String url, Optional<String> user, Optional<Path> passwordFile, Duration patience) {
         Properties parts = url.startsWith(SCHEME) ? Driver.parseURL(url, new Properties()) : null;
         if (parts == null) {
-            throw new ConfigException("--postgres-url is not like " + SCHEME + "db1,db2/quoin");
+            throw new ConfigException("--postgres-url is not of the form " + SCHEME + "db1,db2/quoin");
         }
         if (parts.getProperty("password") != null) {
-            throw new ConfigException("--postgres-url holds a password, which others can see there: put it into a file,"
-                    + " and name that by --postgres-password-file");
+            throw new ConfigException("--postgres-url contains a password, which other users "
+                    + "can see: use --postgres-password-file instead");
         }
         return new Database(url, place(parts), user, passwordFile, patience);
     }
@@ -80,7 +80,7 @@ public record Database(
         // DriverManager cannot see the drivers of plugins.
         Connection connection = new Driver().connect(url, how);
         if (connection == null) {
-            throw new SQLException("the driver does not take the URL");
+            throw new SQLException("the driver does not accept the URL");
         }
         return connection;
     }
@@ -100,7 +100,7 @@ public record Database(
 
     /** Wraps a database or driver error in an exception that names the database. */
     public ClusterException failure(Reason reason, SQLException cause) {
-        String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("no answer");
+        String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("no response");
         return new ClusterException(reason, "PostgreSQL at " + place + ": " + said, cause);
     }
 }

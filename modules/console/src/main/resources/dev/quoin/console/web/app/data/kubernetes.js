@@ -41,7 +41,7 @@ const lease = {
  * @param {Uint8Array} value @returns {any}
  */
 export function kubernetes(value) {
-  if (beginsWith(value, ENCRYPTED)) return { encrypted: "by the API server, which alone has the key" };
+  if (beginsWith(value, ENCRYPTED)) return { encrypted: "by the API server, which holds the only key" };
   if (!beginsWith(value, MAGIC)) return null;
   try {
     const { type, object } = decode(envelope, value.subarray(MAGIC.length));

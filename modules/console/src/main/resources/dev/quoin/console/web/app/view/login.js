@@ -16,7 +16,7 @@ class Login extends Part {
     this.busy = true;
     this.redraw();
     await this.attempt(async () => {
-      if (!(await enter(new FormData(form)))) throw new Error("the cluster does not know this user");
+      if (!(await enter(new FormData(form)))) throw new Error("unknown user or invalid token");
       this.dispatchEvent(new Event("entered"));
     });
     this.busy = false;
@@ -37,7 +37,7 @@ class Login extends Part {
           <p class="actions"><button class="main" ?disabled=${this.busy}>Log in</button></p>
         </form>
         <details>
-          <summary>With a token of an authentication provider</summary>
+          <summary>Use a token from an authentication provider</summary>
           <form @submit=${(/** @type {SubmitEvent} */ event) => this.enter(event, byToken)}>
             <label>Token <input name="token" type="password" required autocomplete="off" /></label>
             <p class="actions"><button ?disabled=${this.busy}>Use the token</button></p>

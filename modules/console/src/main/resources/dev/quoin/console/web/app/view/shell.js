@@ -66,7 +66,7 @@ class Shell extends Part {
     const known = this.state === "known";
     document.title = known ? `${page.title} - Quoin` : "Quoin";
     return html`
-      <a class="skip" href="#main" @click=${this.skip}>To the content</a>
+      <a class="skip" href="#main" @click=${this.skip}>Skip to content</a>
       <header>
         <a class="brand" href="#/cluster"><img src="icon.svg" alt="" width="20" height="20" />Quoin</a>
         ${known
@@ -76,7 +76,7 @@ class Shell extends Part {
           : nothing}
         ${known && session.usersOn ? this.user() : nothing}
       </header>
-      <p class="silence" role="alert" ?hidden=${!this.silent}>This member does not answer. The page goes on when it does.</p>
+      <p class="silence" role="alert" ?hidden=${!this.silent}>This member is not responding. The page will reconnect automatically.</p>
       <main id="main" tabindex="-1">${this.content(page, rest.join("/"))}</main>
     `;
   }
@@ -93,7 +93,7 @@ class Shell extends Part {
   /** @param {typeof PAGES[number]} page @param {string} rest */
   content(page, rest) {
     if (this.state === "known") return page.show(rest);
-    if (this.state === "starting") return html`<p class="waiting">Asking this member who you are</p>${this.trouble}`;
+    if (this.state === "starting") return html`<p class="waiting">Checking your session</p>${this.trouble}`;
     return html`<quoin-login .ended=${this.ended} @entered=${() => this.start(false)}></quoin-login>`;
   }
 

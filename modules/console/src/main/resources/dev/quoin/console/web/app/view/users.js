@@ -28,19 +28,19 @@ class Users extends Part {
     return html`
       <h1 tabindex="-1">Users and roles</h1>
       ${this.trouble}
-      ${session.usersOn ? nothing : html`<p>Users are not switched on: whoever reaches this member may do everything.</p>`}
+      ${session.usersOn ? nothing : html`<p>Authentication is disabled: every client has full access.</p>`}
       ${users
         ? html`<table>
             <caption>Users</caption>
             <thead><tr><th scope="col">User</th><th scope="col">Roles</th></tr></thead>
             <tbody>${users.map((user) => html`<tr><th scope="row">${user.name}</th><td>${user.roles.join(", ") || "none"}</td></tr>`)}</tbody>
           </table>`
-        : html`<p class="waiting">Asking for users</p>`}
-      ${users && !users.length ? html`<p>There is no user.</p>` : nothing}
+        : html`<p class="waiting">Loading users</p>`}
+      ${users && !users.length ? html`<p>There are no users.</p>` : nothing}
       ${roles.length
         ? html`<table>
             <caption>Roles</caption>
-            <thead><tr><th scope="col">Role</th><th scope="col">May</th></tr></thead>
+            <thead><tr><th scope="col">Role</th><th scope="col">Permissions</th></tr></thead>
             <tbody>${roles.map((role) => html`<tr><th scope="row">${role.name}</th><td>${this.rights(role)}</td></tr>`)}</tbody>
           </table>`
         : nothing}

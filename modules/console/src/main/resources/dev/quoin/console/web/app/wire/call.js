@@ -35,7 +35,7 @@ export async function ask(path, options = {}) {
   } catch (error) {
     if (error instanceof DOMException && error.name === "AbortError") throw error;
     news.dispatchEvent(new Event("silent"));
-    throw new Refusal("SILENT", "this member does not answer");
+    throw new Refusal("SILENT", "this member is not responding");
   }
   news.dispatchEvent(new Event("answered"));
   return response;

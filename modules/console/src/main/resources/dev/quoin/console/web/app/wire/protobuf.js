@@ -133,11 +133,11 @@ export function* fields(bytes) {
       large |= BigInt(byte & 127) << shift;
       if (byte < 128) return BigInt.asUintN(64, large);
     }
-    throw new RangeError("a number of more than 64 bits");
+    throw new RangeError("varint exceeds 64 bits");
   };
   while (at < bytes.length) {
     const tag = Number(number());
-    if (tag < 8) throw new RangeError("a field without a number");
+    if (tag < 8) throw new RangeError("invalid field number 0");
     const kind = tag & 7;
     if (kind === VARINT) {
       yield [tag >>> 3, number()];
@@ -147,10 +147,10 @@ export function* fields(bytes) {
       yield [tag >>> 3, value];
     } else if (kind === LENGTH) {
       const length = Number(number());
-      if (at + length > bytes.length) throw new RangeError("a field that is longer than its message");
+      if (at + length > bytes.length) throw new RangeError("field is longer than its message");
       yield [tag >>> 3, bytes.subarray(at, (at += length))];
     } else {
-      throw new RangeError("a field of an unknown kind");
+      throw new RangeError("unknown wire type");
     }
   }
 }

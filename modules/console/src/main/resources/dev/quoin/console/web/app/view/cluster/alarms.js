@@ -9,13 +9,13 @@ const DEACTIVATE = 2;
 const KINDS = {
   1: {
     name: "NOSPACE",
-    text: "The store is as large as its quota. Writes are refused.",
+    text: "The store has reached its quota. Writes are refused.",
     cure: "Compact and defragment first, or raise the quota: otherwise the alarm comes back.",
   },
   2: {
     name: "CORRUPT",
-    text: "The data of this member is not that of the others.",
-    cure: "Replace the member's data first: otherwise clients may get wrong answers.",
+    text: "This member's data differs from that of the other members.",
+    cure: "Replace the member's data first: otherwise clients may read incorrect data.",
   },
 };
 

@@ -24,7 +24,7 @@ class Load extends Part {
   async look() {
     const { chosen } = this;
     const text = await page(chosen ? `member/${chosen}/history` : "history").catch((error) => {
-      throw chosen ? new Error(`this member tells no history (${error.message}): it needs --console too`) : error;
+      throw chosen ? new Error(`cannot load this member's history (${error.message}): it must also run with --console`) : error;
     });
     if (chosen === this.chosen) this.history = JSON.parse(text);
   }
@@ -42,7 +42,7 @@ class Load extends Part {
     return html`
       <section>
         <div class="title">
-          <h2>Last ten minutes</h2>
+          <h2>Last 10 minutes</h2>
           ${members.length > 1
             ? html`<label>Member
                 <select @change=${(/** @type {Event} */ event) => this.choose(event)}>
@@ -53,7 +53,7 @@ class Load extends Part {
         ${this.trouble}
         ${history && history.times.length > 1
           ? html`<div class="charts">${this.rates(history)}${this.latencies(history)}</div>`
-          : html`<p class="waiting">Rates are here after the first twenty seconds</p>`}
+          : html`<p class="waiting">Rates appear 20 seconds after the member starts</p>`}
       </section>
     `;
   }
@@ -65,7 +65,7 @@ class Load extends Part {
       { name: "Puts", values: rate(history, "etcd_mvcc_put_total") },
       { name: "Deletions", values: rate(history, "etcd_mvcc_delete_total") },
     ];
-    return html`<quoin-chart .data=${{ title: "Keys read and changed each second", unit: "", times: history.times.slice(1), lines }}></quoin-chart>`;
+    return html`<quoin-chart .data=${{ title: "Operations per second", unit: "", times: history.times.slice(1), lines }}></quoin-chart>`;
   }
 
   /** @param {History} history */
@@ -74,10 +74,10 @@ class Load extends Part {
       quantile(history, name, share).map((seconds) => seconds && Number(about(seconds * 1000).replace(/,/g, "")));
     const lines = [
       { name: "Median request", values: millis(REQUESTS, 0.5) },
-      { name: "99 of 100 requests", values: millis(REQUESTS, 0.99) },
-      { name: "99 of 100 syncs of the log", values: millis(SYNCS, 0.99) },
+      { name: "p99 request", values: millis(REQUESTS, 0.99) },
+      { name: "p99 WAL fsync", values: millis(SYNCS, 0.99) },
     ];
-    return html`<quoin-chart .data=${{ title: "Done within", unit: "ms", times: history.times.slice(1), lines }}></quoin-chart>`;
+    return html`<quoin-chart .data=${{ title: "Latency", unit: "ms", times: history.times.slice(1), lines }}></quoin-chart>`;
   }
 }
 

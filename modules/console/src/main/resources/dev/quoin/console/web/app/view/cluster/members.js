@@ -22,9 +22,9 @@ class Members extends Part {
           <thead>
             <tr>
               <th scope="col">Name</th><th scope="col">State</th><th scope="col">Version</th>
-              <th scope="col" class="number">Term</th><th scope="col" class="number">Behind</th>
-              <th scope="col" class="number">Size</th><th scope="col">Certificates until</th>
-              ${session.admin ? html`<th scope="col"><span class="unseen">Changes</span></th>` : nothing}
+              <th scope="col" class="number">Term</th><th scope="col" class="number">Lag</th>
+              <th scope="col" class="number">Size</th><th scope="col">Certificate expiry</th>
+              ${session.admin ? html`<th scope="col"><span class="unseen">Actions</span></th>` : nothing}
             </tr>
           </thead>
           <tbody>
@@ -37,8 +37,8 @@ class Members extends Part {
 
   /** @param {Member} member @param {number} newest */
   row(member, newest) {
-    const state = member.silent ? "no answer" : member.leads ? "leader" : member.learner ? "learner" : "follower";
-    const name = html`<th scope="row">${member.name || hex(member.id)} ${member.here ? html`<small>this one</small>` : nothing}</th>`;
+    const state = member.silent ? "unreachable" : member.leads ? "leader" : member.learner ? "learner" : "follower";
+    const name = html`<th scope="row">${member.name || hex(member.id)} ${member.here ? html`<small>this member</small>` : nothing}</th>`;
     const action = session.admin ? html`<td>${this.action(member)}</td>` : nothing;
     if (member.silent) {
       return html`<tr class="silent">${name}<td><span class="state bad">${state}</span></td><td colspan="5">${member.silent}</td>${action}</tr>`;
@@ -72,20 +72,20 @@ class Members extends Part {
   action(member) {
     return member.leads || member.silent || member.learner
       ? nothing
-      : html`<button class="plain" @click=${() => this.lead(member)} aria-label="Let ${member.name} lead">Let lead</button>`;
+      : html`<button class="plain" @click=${() => this.lead(member)} aria-label="Make ${member.name} leader">Make leader</button>`;
   }
 
   /** Transfers leadership. The request must go to the current leader. @param {Member} member */
   async lead(member) {
     const { members, leader } = /** @type {any} */ (this).cluster;
-    const text = html`<p>Writes wait until ${member.name} leads, usually for some milliseconds.</p>`;
-    if ((await question({ title: `Let ${member.name} lead?`, text, yes: "Let lead" })) === null) return;
+    const text = html`<p>Writes wait until ${member.name} is the leader, usually for a few milliseconds.</p>`;
+    if ((await question({ title: `Transfer leadership to ${member.name}?`, text, yes: "Make leader" })) === null) return;
     const here = members.some((/** @type {Member} */ one) => one.here && one.id === leader);
     await this.act(async () => {
-      if (!here && session.by === "certificate") throw new Error("a certificate counts at the member that it is shown to: open the leader's console");
+      if (!here && session.by === "certificate") throw new Error("a client certificate authenticates you only to this member: open the leader's console");
       if (here) await call("moveLeader", { targetId: member.id });
       else await page(`member/${hex(leader)}/move-leader`, { method: "POST", body: JSON.stringify({ targetID: `${member.id}` }) });
-      say(`${member.name} leads.`);
+      say(`${member.name} is the leader.`);
     });
     this.dispatchEvent(new Event("changed"));
   }

@@ -32,7 +32,7 @@ class Cluster extends Part {
     const { now } = this;
     return html`
       <h1 tabindex="-1">Cluster</h1>
-      ${this.trouble} ${now ? this.shown(now) : html`<p class="waiting">Asking the members</p>`}
+      ${this.trouble} ${now ? this.shown(now) : html`<p class="waiting">Loading members</p>`}
     `;
   }
 
@@ -61,11 +61,11 @@ class Cluster extends Part {
     const bad = silent.length || !who;
     return html`<p class="summary ${bad ? "bad" : "good"}" role="status">
       ${silent.length
-        ? `${silent.map((member) => member.name || "a new member").join(", ")} ${silent.length > 1 ? "do" : "does"} not answer.`
+        ? `${silent.map((member) => member.name || "a new member").join(", ")} ${silent.length > 1 ? "are" : "is"} unreachable.`
         : members.length > 1
-          ? `All ${members.length} members answer.`
-          : "The member answers."}
-      ${who ? `${who} leads.` : "Nobody leads: writes wait."}
+          ? `All ${members.length} members are reachable.`
+          : "The member is reachable."}
+      ${who ? `${who} is the leader.` : "There is no leader, so writes are blocked."}
     </p>`;
   }
 
@@ -77,7 +77,7 @@ class Cluster extends Part {
     if (!last?.election) return nothing;
     const { time, reason } = last.election;
     return html`<p class="election">
-      Term ${term}. ${last.name} began the last election <time datetime=${time.toISOString()} title=${moment(time)}>${distance(time)}</time>.
+      Term ${term}. ${last.name} started the last election <time datetime=${time.toISOString()} title=${moment(time)}>${distance(time)}</time>.
       Reason: ${reason}.
     </p>`;
   }

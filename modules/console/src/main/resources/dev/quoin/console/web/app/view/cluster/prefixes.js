@@ -29,7 +29,7 @@ class Prefixes extends Part {
         ${requests.size
           ? this.table(requests, "Requests since the members started", 1)
           : this.changes
-            ? this.table(this.changes, "Changes a second", (Date.now() - this.since) / 1000)
+            ? this.table(this.changes, "Changes per second", (Date.now() - this.since) / 1000)
             : html`<p>With <code>--metrics-key-prefixes=10</code> the members count requests by prefix.</p>
                 <button @click=${() => this.count()}>Count changes now</button>`}
       </section>
@@ -43,7 +43,7 @@ class Prefixes extends Part {
       <thead><tr><th scope="col">Prefix</th><th scope="col" class="number">${title}</th></tr></thead>
       <tbody>
         ${busiest.map(([prefix, count]) => html`<tr><td class="key">${prefix || "(others)"}</td><td class="number">${about(count / over)}</td></tr>`)}
-        ${busiest.length ? nothing : html`<tr><td colspan="2">Nothing has changed since.</td></tr>`}
+        ${busiest.length ? nothing : html`<tr><td colspan="2">No changes yet.</td></tr>`}
       </tbody>
     </table>`;
   }

@@ -14,12 +14,12 @@ class Upkeep extends Part {
     const { revision } = /** @type {any} */ (this);
     return html`
       <section>
-        <h2>Upkeep</h2>
+        <h2>Maintenance</h2>
         ${this.trouble}
         <div class="tasks">
           <div>
             <h3>Backup</h3>
-            <p>The whole store in one file, as <code>snapshot save</code> writes it. This member sends it.</p>
+            <p>Downloads a snapshot of this member's store, in the format of <code>snapshot save</code>.</p>
             ${this.running
               ? html`<p role="status">${size(this.bytes)} so far</p>
                   <button @click=${() => this.running?.abort()}>Stop</button>`
@@ -27,7 +27,7 @@ class Upkeep extends Part {
           </div>
           <div>
             <h3>Compaction</h3>
-            <p>The store is at revision ${number(revision)}. Compaction forgets the versions that were replaced before a revision.</p>
+            <p>The store is at revision ${number(revision)}. Compaction discards the key history before a revision.</p>
             <button @click=${() => this.compact()}>Compact</button>
           </div>
         </div>
@@ -36,7 +36,7 @@ class Upkeep extends Part {
   }
 
   async save() {
-    const text = html`<p>The file holds every key and value, and the users with their passwords as hashes.</p>`;
+    const text = html`<p>The file contains all keys and values, and all users with their password hashes.</p>`;
     if ((await question({ title: "Download a backup?", text, yes: "Download" })) === null) return;
     const running = new AbortController();
     this.signal.addEventListener("abort", () => running.abort());
@@ -50,17 +50,17 @@ class Upkeep extends Part {
     );
     this.running = null;
     this.redraw();
-    if (saved) say(`The backup has ${size(this.bytes)}.`);
+    if (saved) say(`Downloaded a backup of ${size(this.bytes)}.`);
   }
 
   async compact() {
     const { revision } = /** @type {any} */ (this);
-    const text = html`<p>Older versions of keys are lost. Watches that begin before this revision end.</p>`;
+    const text = html`<p>Older versions of keys are lost. Watches that start before this revision are canceled.</p>`;
     const word = { label: "Up to revision", value: `${revision}` };
     const typed = await question({ title: "Compact?", text, yes: "Compact", danger: true, word });
     if (typed === null) return;
     await this.act(async () => {
-      if (!/^\d{1,15}$/.test(typed)) throw new Error(`"${typed}" is no revision`);
+      if (!/^\d{1,15}$/.test(typed)) throw new Error(`"${typed}" is not a valid revision`);
       await call("compact", { revision: Number(typed) });
       say(`Compacted up to revision ${typed}.`);
     });

@@ -38,7 +38,7 @@ class Leases extends Part {
     return html`
       <h1 tabindex="-1">Leases</h1>
       ${this.trouble}
-      ${shown ? html`<p>${ids.length ? counted(ids.length, "lease") : "There is no lease."}</p>` : html`<p class="waiting">Asking for leases</p>`}
+      ${shown ? html`<p>${ids.length ? counted(ids.length, "lease") : "There are no leases."}</p>` : html`<p class="waiting">Loading leases</p>`}
       ${shown?.length ? this.table(shown) : nothing}
       ${ids.length > this.most ? html`<button @click=${() => this.more()}>Show more</button>` : nothing}
     `;
@@ -48,8 +48,8 @@ class Leases extends Part {
   table(shown) {
     return html`<div class="wide"><table>
       <thead><tr>
-        <th scope="col">Lease</th><th scope="col" class="number">Left</th><th scope="col" class="number">Granted</th>
-        <th scope="col">Keys</th><th scope="col"><span class="unseen">Changes</span></th>
+        <th scope="col">Lease</th><th scope="col" class="number">Remaining TTL</th><th scope="col" class="number">Granted TTL</th>
+        <th scope="col">Keys</th><th scope="col"><span class="unseen">Actions</span></th>
       </tr></thead>
       <tbody>${shown.map((lease) => html`<tr>
         <th scope="row" class="key">${hex(lease.id)}</th>
@@ -70,7 +70,7 @@ class Leases extends Part {
     if ((await question({ title: `Revoke lease ${hex(lease.id)}?`, text, yes: "Revoke", danger: true })) === null) return;
     await this.act(async () => {
       await call("revoke", { id: lease.id });
-      say("The lease is revoked.");
+      say("Lease revoked.");
       await this.look();
     });
   }

@@ -27,17 +27,17 @@ class Locks extends Part {
     return html`
       <h1 tabindex="-1">Locks and elections</h1>
       ${this.trouble}
-      ${this.cut ? html`<p>Only the first ${number(MOST_LEASES)} leases were looked at.</p>` : nothing}
-      ${this.contests ? this.table(this.contests) : html`<p class="waiting">Looking for locks</p>`}
+      ${this.cut ? html`<p>Only the first ${number(MOST_LEASES)} leases were checked.</p>` : nothing}
+      ${this.contests ? this.table(this.contests) : html`<p class="waiting">Loading locks</p>`}
       ${this.seats.length ? this.kubernetes() : nothing}
     `;
   }
 
   /** @param {import("../../data/holders.js").Contest[]} contests */
   table(contests) {
-    if (!contests.length) return html`<p>Nobody holds a lock or leads by an election.</p>`;
+    if (!contests.length) return html`<p>There are no locks or elections.</p>`;
     return html`<div class="wide"><table>
-      <thead><tr><th scope="col">Name</th><th scope="col">Held by lease</th><th scope="col">Says</th><th scope="col" class="number">Left</th><th scope="col" class="number">Waiting</th></tr></thead>
+      <thead><tr><th scope="col">Name</th><th scope="col">Held by lease</th><th scope="col">Value</th><th scope="col" class="number">Remaining TTL</th><th scope="col" class="number">Waiting</th></tr></thead>
       <tbody>${contests.map(({ name, contenders: [holder, ...others] }) => html`<tr>
         <th scope="row" class="key">${name}</th>
         <td><a class="key" href=${at("key", holder.key)}>${hex(holder.lease)}</a></td>
@@ -50,7 +50,7 @@ class Locks extends Part {
 
   kubernetes() {
     return html`
-      <h2>Leaders of Kubernetes</h2>
+      <h2>Kubernetes leader election leases</h2>
       <div class="wide"><table>
         <thead><tr><th scope="col">Lease</th><th scope="col">Holder</th><th scope="col">Renewed</th></tr></thead>
         <tbody>${this.seats.map((seat) => html`<tr>

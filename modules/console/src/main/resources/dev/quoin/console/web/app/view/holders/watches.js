@@ -37,11 +37,11 @@ class Watches extends Part {
         <section>
           <h2>${member.name}</h2>
           ${member.silent
-            ? html`<p>This member does not tell its watches: ${member.silent}. It needs --console too.</p>`
-            : html`<p>${member.total ? counted(member.total, "watch", "watches") : "Nobody watches here."}
+            ? html`<p>Cannot list this member's watches: ${member.silent}. It must also run with --console.</p>`
+            : html`<p>${member.total ? counted(member.total, "watch", "watches") : "No watches on this member."}
                 ${member.total > member.watches.length ? `The first ${number(member.watches.length)} are shown.` : ""}</p>`}
           ${member.watches.length ? this.table(member.watches) : nothing}
-        </section>`) ?? html`<p class="waiting">Asking the members</p>`}
+        </section>`) ?? html`<p class="waiting">Loading members</p>`}
     `;
   }
 

@@ -44,7 +44,7 @@ class Edit extends Part {
     try {
       return this.plain ? fromText(text) : fromBase64(text);
     } catch {
-      throw new Error("this is no base64");
+      throw new Error("the value is not valid base64");
     }
   }
 
@@ -54,14 +54,14 @@ class Edit extends Part {
     const { key } = /** @type {any} */ (this);
     await this.attempt(async () => {
       this.mine = this.written();
-      const text = html`<p>Every client sees the new value of <span class="key">${name(key)}</span> at once.</p>`;
+      const text = html`<p>All clients will see the new value of <span class="key">${name(key)}</span> immediately.</p>`;
       if ((await question({ title: "Put this value?", text, yes: "Put" })) === null) return;
       const { done, now } = await put(key, this.mine, this.base);
       if (!done) {
         this.theirs = now;
         return;
       }
-      say("The value is put.");
+      say("Value saved.");
       this.dispatchEvent(new Event("done"));
     });
   }
@@ -80,7 +80,7 @@ class Edit extends Part {
   draw() {
     return html`
       <form class="edit" @submit=${(/** @type {Event} */ event) => this.save(event)}>
-        <label>${this.plain ? "Value" : "Value in base64: as text it would not stay the same"}
+        <label>${this.plain ? "Value" : "Value in base64 (editing it as text would alter it)"}
           <textarea class="key" rows="14" spellcheck="false" autocapitalize="none"></textarea></label>
         ${this.trouble} ${this.theirs === undefined ? nothing : this.conflict()}
         <p class="actions">
@@ -95,11 +95,11 @@ class Edit extends Part {
     const { theirs } = this;
     const changes = theirs && difference(inForm(theirs.value, "text"), inForm(this.mine, "text"));
     return html`<div class="conflict" role="alert">
-      <p><strong>Not put.</strong> ${theirs ? "Somebody has changed the key meanwhile. Their value, and what yours would make of it:" : "Somebody has deleted the key meanwhile."}</p>
+      <p><strong>Not saved.</strong> ${theirs ? "Another client has changed the key. Their value compared with yours:" : "Another client has deleted the key."}</p>
       ${changes ? lines(changes) : theirs ? html`<pre class="value">${inForm(theirs.value, "text").slice(0, 20_000)}</pre>` : nothing}
       <p class="actions">
-        <button type="button" @click=${() => this.leave()}>Take theirs</button>
-        <button type="button" @click=${() => this.keepWriting()}>Go on with mine</button>
+        <button type="button" @click=${() => this.leave()}>Discard my changes</button>
+        <button type="button" @click=${() => this.keepWriting()}>Keep my changes</button>
       </p>
     </div>`;
   }

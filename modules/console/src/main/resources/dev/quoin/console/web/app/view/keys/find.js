@@ -49,10 +49,10 @@ class Find extends Part {
   draw() {
     return html`
       <form class="find" @submit=${(/** @type {SubmitEvent} */ event) => this.find(event)}>
-        <label>Keys that begin with <input name="from" class="key" autocapitalize="none" spellcheck="false" /></label>
-        <label>or lie between this and <input name="to" class="key" autocapitalize="none" spellcheck="false" /></label>
-        <label>and hold the text <input name="text" autocapitalize="none" spellcheck="false" /></label>
-        <label class="check"><input type="checkbox" name="values" /> look at values too</label>
+        <label>Prefix or range start <input name="from" class="key" autocapitalize="none" spellcheck="false" /></label>
+        <label>Range end (optional) <input name="to" class="key" autocapitalize="none" spellcheck="false" /></label>
+        <label>Contains text <input name="text" autocapitalize="none" spellcheck="false" /></label>
+        <label class="check"><input type="checkbox" name="values" /> Also search values</label>
         <p class="actions">
           <button class="main">Search</button>
           ${this.running ? html`<button type="button" @click=${() => this.running?.abort()}>Stop</button>` : nothing}
@@ -61,7 +61,7 @@ class Find extends Part {
       ${this.trouble}
       ${this.begun
         ? html`<p role="status">${number(this.found.length)} found in ${number(this.looked)} keys${this.running ? " so far" : ""}.
-            ${this.cut ? "There may be more: search for less." : ""}</p>`
+            ${this.cut ? "There may be more results: narrow the search." : ""}</p>`
         : nothing}
       <ul class="found">
         ${this.found.map((key) => html`<li><a class="key" href=${at("key", key)}>${name(key)}</a></li>`)}

@@ -15,7 +15,7 @@ export function lines(all) {
     if (line.kind === "same") return;
     for (let one = at - AROUND; one <= at + AROUND; one++) near.add(one);
   });
-  if (!near.size) return html`<p>They are the same.</p>`;
+  if (!near.size) return html`<p>No differences.</p>`;
   return html`<div class="difference" tabindex="0" role="group" aria-label="Comparison">
     ${all.map((line, at) =>
       near.has(at)

@@ -49,8 +49,8 @@ class Live extends Part {
     return html`
       <section aria-label="Changes">
         <p class="actions">
-          <button aria-pressed=${this.paused} @click=${() => this.pause()}>Hold still</button>
-          ${this.events.length ? nothing : html`<span role="status">${this.next ? `Nothing has changed since revision ${number(this.next - 1)}.` : "Beginning to watch"}</span>`}
+          <button aria-pressed=${this.paused} @click=${() => this.pause()}>Pause</button>
+          ${this.events.length ? nothing : html`<span role="status">${this.next ? `Nothing has changed since revision ${number(this.next - 1)}.` : "Starting the watch"}</span>`}
         </p>
         ${this.trouble}
         <ol class="events" role="log" aria-live="off" aria-label="Changes, the newest first">

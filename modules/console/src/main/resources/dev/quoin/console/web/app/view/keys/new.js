@@ -32,7 +32,7 @@ class New extends Part {
       <form @submit=${(/** @type {SubmitEvent} */ event) => this.choose(event)}>
         <label>Key <input name="key" class="key" required autocapitalize="none" spellcheck="false" ?readonly=${key !== null}
           .value=${asText(/** @type {any} */ (this).folder) ?? ""} /></label>
-        ${key ? nothing : html`<p class="actions"><button class="main">Write its value</button></p>`}
+        ${key ? nothing : html`<p class="actions"><button class="main">Enter value</button></p>`}
       </form>
       ${key ? html`<quoin-edit .key=${key} .seen=${null} @done=${() => (location.hash = at("key", key))} @left=${() => this.again()}></quoin-edit>` : nothing}
     `;

@@ -32,7 +32,7 @@ class Keys extends Part {
           <quoin-tree ?hidden=${this.finding} .chosen=${this.key}></quoin-tree>
           <quoin-find ?hidden=${!this.finding}></quoin-find>
         </section>
-        <section class="chosen-key" aria-label="What was chosen">${this.detail()}</section>
+        <section class="chosen-key" aria-label="Selection">${this.detail()}</section>
       </div>
     `;
   }
@@ -49,7 +49,7 @@ class Keys extends Part {
     if (kind === "key") return html`${back}<quoin-value .key=${key}></quoin-value>`;
     if (kind === "folder") return html`${back}<quoin-folder .folder=${key}></quoin-folder>`;
     if (kind === "new") return html`${back}<quoin-new .folder=${key}></quoin-new>`;
-    return html`<p>Choose a key or a folder.</p>
+    return html`<p>Select a key or a prefix.</p>
       ${may("write", { key: NOTHING, rangeEnd: new Uint8Array([0]) }) ? html`<a class="button" href=${at("new", NOTHING)}>New key</a>` : nothing}`;
   }
 }

@@ -86,7 +86,7 @@ class Tree extends Part {
       <ul role="tree" aria-label="Keys" @keydown=${(/** @type {KeyboardEvent} */ event) => this.press(event)}>
         ${rows.map((row, place) => this.row(row, place))}
       </ul>
-      ${rows.length ? nothing : html`<p>You may read no key.</p>`}
+      ${rows.length ? nothing : html`<p>You do not have permission to read any keys.</p>`}
     `;
   }
 
@@ -94,7 +94,7 @@ class Tree extends Part {
   row(row, place) {
     const { node, level, next } = row;
     const chosen = !next && node.key.length > 0 && equal(node.key, /** @type {any} */ (this).chosen);
-    const label = next ? "Show more" : name(node.key.subarray(node.depth)) || (node.key.length ? "(the folder's own key)" : "All keys");
+    const label = next ? "Show more" : name(node.key.subarray(node.depth)) || (node.key.length ? "(key equal to the prefix)" : "All keys");
     return html`<li
       role="treeitem"
       class="row ${next ? "next" : node.folder ? "folder" : "leaf"} level-${Math.min(level, 12)}"

@@ -51,7 +51,7 @@ class Value extends Part {
     return html`
       <h2 class="key">${name(key)}</h2>
       ${this.trouble}
-      ${now === undefined ? html`<p class="waiting">Asking for the key</p>` : now ? this.found(now) : html`<p role="status">There is no such key.</p>`}
+      ${now === undefined ? html`<p class="waiting">Loading the key</p>` : now ? this.found(now) : html`<p role="status">There is no such key.</p>`}
       ${this.editing ? this.editor() : nothing}
       ${now === undefined || this.editing ? nothing : html`<quoin-versions .key=${key} .now=${now}></quoin-versions>`}
     `;
@@ -64,7 +64,7 @@ class Value extends Part {
       ["Created at revision", number(now.createRevision)],
       ["Version", number(now.version)],
       ["Size", size(now.value.length)],
-      ["Lease", now.lease ? `${hex(now.lease)}, ${this.ttl !== null && this.ttl >= 0 ? `${duration(this.ttl)} left` : "ended"}` : "none"],
+      ["Lease", now.lease ? `${hex(now.lease)}, ${this.ttl !== null && this.ttl >= 0 ? `${duration(this.ttl)} left` : "expired"}` : "none"],
     ];
     const writes = may("write", { key: now.key });
     return html`
@@ -123,13 +123,13 @@ class Value extends Part {
   async erase() {
     const { key } = /** @type {any} */ (this);
     const seen = this.now;
-    const text = html`<p>The key <span class="key">${name(key)}</span> is gone for every client at once.</p>`;
+    const text = html`<p>The key <span class="key">${name(key)}</span> will be deleted immediately.</p>`;
     if ((await question({ title: "Delete this key?", text, yes: "Delete", danger: true })) === null) return;
     await this.act(async () => {
       const { done, now } = await remove(key, seen);
       await this.look();
-      if (!done) throw new Error(now ? "Not deleted: somebody has changed the key. This is how it is." : "Somebody has deleted the key already.");
-      say("The key is deleted.");
+      if (!done) throw new Error(now ? "Not deleted: another client has changed the key. Its current value is shown." : "Another client has already deleted the key.");
+      say("Key deleted.");
     });
   }
 }

@@ -6,7 +6,7 @@ import { Part, define, html, nothing } from "../part.js";
 import { lines } from "./lines.js";
 
 const PAGE = 10;
-const ENDS = { created: "There is no older one.", compacted: "Older ones were compacted.", "": "" };
+const ENDS = { created: "There are no older versions.", compacted: "Older versions were compacted.", "": "" };
 
 /** Lists the versions of a key and compares two of them. */
 class Versions extends Part {
@@ -62,7 +62,7 @@ class Versions extends Part {
           </tr></thead>
           <tbody>${all.map((kv) => this.row(kv))}</tbody>
         </table>
-        ${this.end ? html`<p>${ENDS[this.end]}</p>` : html`<button class="plain" @click=${() => this.more()}>Show older ones</button>`}
+        ${this.end ? html`<p>${ENDS[this.end]}</p>` : html`<button class="plain" @click=${() => this.more()}>Show older versions</button>`}
         ${this.comparison(all)}
       </details>
     `;
@@ -92,7 +92,7 @@ class Versions extends Part {
     if (!before || !after || before === after) return nothing;
     const form = best(after.value);
     const changes = difference(inForm(before.value, form), inForm(after.value, form));
-    return changes ? lines(changes) : html`<p>These two differ in too many lines to compare them.</p>`;
+    return changes ? lines(changes) : html`<p>These versions differ in too many lines to compare.</p>`;
   }
 }
 
