@@ -96,7 +96,7 @@ class SlowSnapshotTest {
         assertThat(trimmer.trimmed()).isEqualTo(18_000 - KEPT);
     }
 
-    /** The trimmer is told that it does not lead, so it never uses its log. */
+    /** The trimmer is not the leader, so it never uses its log. */
     private static Trimmer trimmerAfterSnapshotAt(long position) {
         Trimmer trimmer = new Trimmer(
                 proxy(SharedLog.class, (self, method, arguments) -> {

@@ -29,7 +29,7 @@ public final class MigrateClusterCommand {
                 .in(Groups.OVERVIEW)
                 .flags(
                         Flag.string("to", "quoin", "migration target: quoin, or etcd to roll back"),
-                        Flag.bool("kubeadm", "the members are static pods of kubeadm, not services of systemd"),
+                        Flag.bool("kubeadm", "the members are static pods of kubeadm, not systemd services"),
                         Flag.string(
                                 "etcd-version",
                                 "",
