@@ -103,7 +103,7 @@ class OutageTest {
         stranger.start();
         simulation.runUntil(
                 "the foreign cluster is reported",
-                () -> stranger.trouble().contains("the shared log belongs to cluster c1, and not to c2"),
+                () -> stranger.trouble().contains("the shared log belongs to cluster c1, not to c2"),
                 SimCluster.PATIENCE);
         assertThat(stranger.status().leaderId()).isZero();
         assertThat(machine.commands()).isEmpty();
