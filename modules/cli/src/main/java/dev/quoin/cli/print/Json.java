@@ -8,6 +8,9 @@ public final class Json {
     private final StringBuilder text = new StringBuilder();
     private boolean first = true;
 
+    /** Creates an empty document. */
+    public Json() {}
+
     /** Begins an object. */
     public Json open() {
         text.append('{');

@@ -22,6 +22,7 @@ public final class Progress implements AutoCloseable {
     private final long began = System.nanoTime();
     private long shown = began;
 
+    @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
     private Progress(PrintStream out, String title, LongFunction<String> unit, long pauseBetweenLines) {
         this.out = out;
         this.title = title;

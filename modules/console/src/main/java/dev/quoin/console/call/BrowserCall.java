@@ -81,6 +81,7 @@ abstract class BrowserCall implements Call {
     }
 
     /** Returns the bytes of a message, without a copy if it spans its whole backing array. */
+    @SuppressWarnings("ByteBufferBackingArray") // A buffer that spans its whole array has offset 0.
     static byte[] bytes(ByteBuffer message) {
         if (message.hasArray() && message.remaining() == message.array().length) {
             return message.array();

@@ -34,6 +34,7 @@ final class Channels {
         }
     }
 
+    @SuppressWarnings("deprecation") // Each channel needs its own resolver for its endpoints.
     static ManagedChannel open(ClientConfig config) throws TlsException {
         opened = true;
         List<Endpoint> endpoints = config.endpoints().stream().map(Endpoint::of).toList();

@@ -29,7 +29,7 @@ public final class Discovery {
         return endpoints;
     }
 
-    @SuppressWarnings("BanJNDI") // The DNS provider only reads records and deserializes nothing.
+    @SuppressWarnings({"BanJNDI", "JdkObsolete"}) // DNS lookups deserialize nothing, and JNDI requires a Hashtable.
     private static List<String> records(String name, String scheme) throws NamingException {
         Hashtable<String, String> settings = new Hashtable<>();
         settings.put("java.naming.factory.initial", "com.sun.jndi.dns.DnsContextFactory");

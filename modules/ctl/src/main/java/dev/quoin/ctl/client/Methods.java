@@ -10,7 +10,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
-import java.io.IOException;
 import java.io.InputStream;
 import java.util.EnumSet;
 import java.util.Set;
@@ -76,8 +75,6 @@ final class Methods {
                         .withDescription("grpc: failed to unmarshal the received message")
                         .withCause(e)
                         .asRuntimeException();
-            } catch (IOException e) {
-                throw Status.INTERNAL.withDescription(e.toString()).asRuntimeException();
             }
         }
     }

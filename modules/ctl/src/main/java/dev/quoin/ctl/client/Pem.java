@@ -92,7 +92,7 @@ final class Pem {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
             } catch (GeneralSecurityException e) {
-                continue;
+                // Try the next algorithm.
             }
         }
         throw new TlsException("tls: failed to parse private key");

@@ -155,8 +155,11 @@ public final class Watches implements AutoCloseable {
             if (response.getWatchId() == -1 && !response.getCanceled()) {
                 progressWanted = false;
                 told.addAll(running.values());
-            } else if (running.get(response.getWatchId()) instanceof Watch watch) {
-                told.add(watch);
+            } else {
+                Watch watch = running.get(response.getWatchId());
+                if (watch != null) {
+                    told.add(watch);
+                }
             }
             told.forEach(watch -> advance(watch, response));
             if (response.getCanceled()) {

@@ -21,6 +21,7 @@ public abstract class Lines {
     public abstract @Nullable String next() throws IOException;
 
     /** Returns a reader for standard input. */
+    @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
     public static Lines open() throws IOException {
         java.io.Console console = System.console();
         return console != null && console.isTerminal() ? new Edited() : new Piped();

@@ -13,6 +13,7 @@ public final class Prompt {
      * Prompts for a password and returns it as a byte string. Reads from the terminal without echo or, if there is no
      * terminal, reads a line from standard input.
      */
+    @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
     public static String password(String prompt) {
         Console console = System.console();
         if (console != null && console.isTerminal()) {

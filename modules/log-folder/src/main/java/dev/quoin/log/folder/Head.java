@@ -38,6 +38,7 @@ record Head(long version, long first, long last, long segment, long size) {
         return new Head(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // Callers pass buffers from ByteBuffer.allocate.
     private static int sum(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), 0, BYTES - Integer.BYTES);

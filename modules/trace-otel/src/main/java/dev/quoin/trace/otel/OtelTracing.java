@@ -130,6 +130,7 @@ final class OtelTracing implements Tracing {
     /** Reads the client's trace context from the headers of a call. */
     private static final class Getter implements TextMapGetter<Function<String, @Nullable String>> {
         @Override
+        @SuppressWarnings("deprecation") // The interface still requires this method.
         public Iterable<String> keys(Function<String, @Nullable String> headers) {
             return List.of();
         }

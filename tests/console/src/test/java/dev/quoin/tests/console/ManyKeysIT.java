@@ -64,7 +64,7 @@ class ManyKeysIT {
 
     private static void stayOpen(Visit visit, Node node) throws IOException {
         for (int i = 0; i < MINUTES; i++) {
-            visit.page().waitForTimeout(Duration.ofMinutes(1).toMillis());
+            visit.page().waitForTimeout((double) Duration.ofMinutes(1).toMillis());
             say(node, "the cluster's page is open for another minute");
         }
     }

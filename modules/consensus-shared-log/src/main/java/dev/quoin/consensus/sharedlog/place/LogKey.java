@@ -32,6 +32,7 @@ public final class LogKey {
      * @throws ClusterException {@code CORRUPT} if the file is corrupt or the master key is wrong or missing; {@code IO}
      *     if disk access fails
      */
+    @SuppressWarnings("ByteBufferBackingArray") // WholeFile.read allocates the buffer, so its offset is 0.
     public LogKey(Disk disk, Path directory, long cluster) {
         sealing = disk.sealing();
         file = new WholeFile(disk, directory, "key");

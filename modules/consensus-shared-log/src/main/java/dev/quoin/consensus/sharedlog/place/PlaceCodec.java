@@ -41,6 +41,7 @@ final class PlaceCodec {
         return out.putInt(0, MARK).putInt(Integer.BYTES, checksum(out)).flip();
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // Callers pass buffers from ByteBuffer.allocate.
     private static int checksum(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), HEAD, bytes.limit() - HEAD);

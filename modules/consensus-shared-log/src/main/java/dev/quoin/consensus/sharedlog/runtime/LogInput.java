@@ -129,8 +129,7 @@ final class LogInput {
             read();
             return;
         }
-        int known = (int)
-                Math.clamp(position + 1 - batch.first(), 0, batch.records().size());
+        int known = Math.clamp(position + 1 - batch.first(), 0, batch.records().size());
         try {
             for (int i = 0; i < known; i++) {
                 history.require(batch.first() + i, batch.records().get(i));

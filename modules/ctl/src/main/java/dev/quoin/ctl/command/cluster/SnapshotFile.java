@@ -60,6 +60,7 @@ final class SnapshotFile {
                         + ")";
     }
 
+    @SuppressWarnings("ClosingStandardOutputStreams") // Closing a Progress does not close its stream.
     private static String receive(Client client, Path part, String keyFile, Limit limit)
             throws IOException, RpcException {
         String version = "";

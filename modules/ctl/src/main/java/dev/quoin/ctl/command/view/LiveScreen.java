@@ -41,6 +41,7 @@ final class LiveScreen implements AutoCloseable {
     }
 
     /** Replaces the screen's content with the given lines, truncated to fit. */
+    @SuppressWarnings("deprecation") // JLine's older size accessors, which are not marked for removal.
     void draw(List<String> lines) {
         int columns = Math.max(20, terminal.getWidth());
         int rows = Math.max(3, terminal.getHeight());

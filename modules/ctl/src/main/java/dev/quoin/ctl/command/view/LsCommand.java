@@ -26,7 +26,7 @@ public final class LsCommand {
     private static void list(Run run) {
         run.arguments().expect(0, 1, "ls takes at most one prefix");
         String prefix = run.arguments().count() == 0 ? "" : run.arguments().word(0);
-        int depth = (int) Math.clamp(run.flags().number("depth"), 1, 1000);
+        int depth = Math.clamp(run.flags().number("depth"), 1, 1000);
         Tree tree = new Tree(run.flags().text("separator"), depth);
         run.with(ExitCode.ERROR, client -> {
             Pages pages =

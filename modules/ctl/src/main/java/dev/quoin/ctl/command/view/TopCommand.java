@@ -39,6 +39,7 @@ public final class TopCommand {
                 .does(arguments -> top(new Run(arguments)));
     }
 
+    @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
     private static void top(Run run) {
         run.arguments().expect(0, 0, "top takes no arguments");
         Duration interval = run.flags().duration("interval");
