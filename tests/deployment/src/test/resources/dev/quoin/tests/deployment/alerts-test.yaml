@@ -19,7 +19,7 @@ tests:
         alertname: QuoinQuorumAtRisk
         exp_alerts:
           - exp_labels: { job: quoin, severity: critical }
-            exp_annotations: { summary: "The cluster has lost its majority: it refuses writes." }
+            exp_annotations: { summary: "The cluster has lost quorum and cannot accept writes." }
   # All members are down.
   - interval: 1m
     input_series:
@@ -30,7 +30,7 @@ tests:
         alertname: QuoinQuorumAtRisk
         exp_alerts:
           - exp_labels: { job: quoin, severity: critical }
-            exp_annotations: { summary: "The cluster has lost its majority: it refuses writes." }
+            exp_annotations: { summary: "The cluster has lost quorum and cannot accept writes." }
   # A member always exports both alarm types, with the value 1 if the alarm is active.
   - interval: 1m
     input_series:
@@ -43,14 +43,14 @@ tests:
         exp_alerts:
           - exp_labels: { job: quoin, instance: m1, alarm_type: NOSPACE, server_id: "1", severity: critical }
             exp_annotations:
-              summary: "m1 has used up its quota or its disk. The cluster refuses writes until there is space again."
+              summary: "m1 has reached its storage quota or filled its disk. The cluster rejects writes until space is freed."
       - { eval_time: 8m, alertname: QuoinNoSpace }
       - eval_time: 8m
         alertname: QuoinCorrupt
         exp_alerts:
           - exp_labels: { job: quoin, instance: m1, alarm_type: CORRUPT, server_id: "1", severity: critical }
             exp_annotations:
-              summary: "The data of m1 differs from that of the other members. The cluster refuses to change keys and leases."
+              summary: "The data of m1 differs from that of the other members. The cluster rejects changes to keys and leases."
   # Records are dropped for a minute.
   - interval: 1m
     input_series:
@@ -61,5 +61,5 @@ tests:
         alertname: QuoinAuditDropped
         exp_alerts:
           - exp_labels: { job: quoin, instance: m1, severity: critical }
-            exp_annotations: { summary: "The audit log of m1 lacks calls of the last 5 minutes: its disk is full or too slow." }
+            exp_annotations: { summary: "The audit log of m1 dropped entries in the last 5 minutes: its disk is full or too slow." }
       - { eval_time: 20m, alertname: QuoinAuditDropped }

@@ -143,7 +143,7 @@ class BadInputIT {
         fails(
                 FAILED,
                 "data directory " + etcd + " belongs to etcd (it has member/snap): choose another --data-dir,"
-                        + " or bring its data in with quoinutl import --from-etcd",
+                        + " or import its data with quoinutl import --from-etcd",
                 "--data-dir=" + etcd);
         Path file = Files.createFile(folder.resolve("file"));
         fails(FAILED, "cannot access data directory " + file + ": not a directory", "--data-dir=" + file);
@@ -171,7 +171,7 @@ class BadInputIT {
         fails(
                 FAILED,
                 identity
-                        + " is damaged (its checksum does not fit): start with an empty data directory, or restore this one from a copy",
+                        + " is damaged (its checksum does not match): start with an empty data directory, or restore this one from a copy",
                 "--data-dir=" + data);
     }
 

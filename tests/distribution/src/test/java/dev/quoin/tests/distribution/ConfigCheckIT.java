@@ -60,7 +60,7 @@ class ConfigCheckIT {
         List<Path> before = files();
         Outcome check = run(Stream.of("config", "--check", "--auto-tls", "--data-dir=data", "--log-outputs=new.log"));
         assertThat(check.messages()).isEmpty();
-        assertThat(check.output()).isEqualTo("a node can be configured like this\n");
+        assertThat(check.output()).isEqualTo("configuration is valid\n");
         assertThat(files()).isEqualTo(before);
     }
 

@@ -176,7 +176,7 @@ class LogDumpIT {
     void reportsMistakesInOneLine() throws Exception {
         Path none = folder.resolve("none");
         refused("there is no data directory " + none, 1, "log", "dump", "--data-dir", none.toString());
-        refused(folder + " is not a data directory of Quoin", 1, "log", "dump", "--data-dir=" + folder);
+        refused(folder + " is not a Quoin data directory", 1, "log", "dump", "--data-dir=" + folder);
         refused("--data-dir must be given", 2, "log", "dump");
         refused("unknown flag: --dcode", 2, "log", "dump", "--data-dir=x", "--dcode");
         refused("usage: quoin utl log dump", 2, "log");

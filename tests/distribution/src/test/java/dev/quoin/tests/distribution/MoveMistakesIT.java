@@ -81,7 +81,7 @@ class MoveMistakesIT {
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
             out.write(new byte[8192]);
         }
-        String unpack = packed + " is packed (gzip): unpack it first";
+        String unpack = packed + " is compressed or archived (gzip): unpack it first";
         refused(unpack, 1, "snapshot", "restore", packed.toString(), "--data-dir=" + target);
         refused(unpack, 1, "snapshot", "status", packed.toString());
         assertThat(names(folder)).containsExactlyInAnyOrder("text", "hashed", "packed");
@@ -96,12 +96,12 @@ class MoveMistakesIT {
         Path empty = Files.createDirectory(folder.resolve("empty"));
         refused("--data-dir " + full + " is not empty", 1, "import", "--from-etcd=" + empty, target);
         refused(
-                empty + ": is no data directory of etcd, expected a file member/snap/db in it",
+                empty + ": is not an etcd data directory, expected member/snap/db in it",
                 1,
                 "import",
                 "--from-etcd=" + empty,
                 "--data-dir=" + folder.resolve("new"));
-        refused(empty + " is not a data directory of Quoin", 1, "export", "--data-dir=" + empty, "--to-etcd=" + full);
+        refused(empty + " is not a Quoin data directory", 1, "export", "--data-dir=" + empty, "--to-etcd=" + full);
         assertThat(names(full)).containsExactly("mine");
         assertThat(names(folder)).containsExactlyInAnyOrder("full", "empty");
     }

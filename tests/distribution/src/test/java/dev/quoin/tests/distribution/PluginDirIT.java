@@ -56,19 +56,19 @@ class PluginDirIT {
         byte[] whole = Files.readAllBytes(treemap());
         Files.write(plugins.resolve("treemap.jar"), Arrays.copyOf(whole, whole.length / 2));
         assertThat(said(plugins))
-                .startsWith("quoin: plugin " + plugins + "/treemap.jar: treemap.jar is not a whole jar (")
+                .startsWith("quoin: plugin " + plugins + "/treemap.jar: treemap.jar is not a valid jar (")
                 .endsWith("): copy it again");
         Files.delete(plugins.resolve("treemap.jar"));
         Files.createDirectory(plugins.resolve("empty"));
         assertThat(said(plugins))
                 .isEqualTo(
-                        "quoin: plugin " + plugins + "/empty holds no jar: put the plugin's jars there, or remove it");
+                        "quoin: plugin " + plugins + "/empty contains no jar: put the plugin's jars there, or remove it");
     }
 
     @Test
     void reportsMissingPluginDir() throws Exception {
         assertThat(said(folder.resolve("none")))
-                .isEqualTo("quoin: there is no plugin folder " + folder + "/none: make it, or leave --plugin-dir out");
+                .isEqualTo("quoin: there is no plugin directory " + folder + "/none: create it or omit --plugin-dir");
     }
 
     private static String said(Path plugins) throws Exception {

@@ -59,7 +59,7 @@ class PluginFaultsIT {
         expect(
                 "missing module",
                 "Module com.example.library not found",
-                "put the jar that has it into the plugin's folder");
+                "add the jar that contains it to the plugin's directory");
     }
 
     @Test
@@ -71,13 +71,13 @@ class PluginFaultsIT {
     @Test
     void reportsNewerApi() throws Exception {
         treemap("motto", "motto").forApi("9.1").text("module-info.java", MODULE).jar(tree.plugin("treemap.jar"));
-        expect("api too new", "it was built for version 9.1 of the api", "take a newer Quoin");
+        expect("api too new", "it was built for version 9.1 of the API", "use a newer Quoin");
     }
 
     @Test
     void reportsOlderApi() throws Exception {
         treemap("motto", "motto").forApi("0.0").text("module-info.java", MODULE).jar(tree.plugin("treemap.jar"));
-        expect("api too old", "it was built for version 0.0 of the api", "take a newer version of the plugin");
+        expect("api too old", "it was built for version 0.0 of the API", "use a newer version of the plugin");
     }
 
     @Test
@@ -102,7 +102,7 @@ class PluginFaultsIT {
                         """)
                 .text(SERVICE, "com.example.treemap.TreeMapProvider\n")
                 .jar(tree.plugin("treemap.jar"));
-        expect("other methods", "it lacks the method open of", "take a version of the plugin that was built for it");
+        expect("other methods", "it lacks the method open of", "use a version of the plugin that was built for it");
     }
 
     /** An incompatible class that a provider creates is detected only when it is used. */
@@ -137,7 +137,7 @@ class PluginFaultsIT {
                         """)
                 .text(SERVICE, "com.example.treemap.TreeMapProvider\n")
                 .jar(tree.plugin("treemap.jar"));
-        expect("store with other methods", "appliedIndex", "take a version of the plugin that was built for it");
+        expect("store with other methods", "appliedIndex", "use a version of the plugin that was built for it");
     }
 
     @Test

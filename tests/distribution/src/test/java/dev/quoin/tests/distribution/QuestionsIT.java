@@ -95,6 +95,6 @@ class QuestionsIT {
                         .output())
                 .containsPattern("backend +lmdb +rocksdb +file " + file);
         assertThat(Outcome.of(tree.command("config", "--changed", "--check")).messages())
-                .containsExactly("quoin: --check and --changed exclude each other");
+                .containsExactly("quoin: --check and --changed are mutually exclusive");
     }
 }

@@ -112,7 +112,7 @@ class SampleFilesIT {
             assertThat(node.log())
                     .anyMatch(line -> line.contains("a setting is accepted, but has no effect")
                             && line.contains("\"flag\":\"proxy\"")
-                            && line.contains("there is no proxy of etcd 2"));
+                            && line.contains("the etcd v2 proxy is not supported"));
         }
     }
 

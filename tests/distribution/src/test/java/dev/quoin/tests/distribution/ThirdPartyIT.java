@@ -178,7 +178,7 @@ class ThirdPartyIT {
         treemap().text("module-info.java", MODULE).jar(tree.plugin("b/a-1.1.jar"));
         assertFails(
                 plugins(),
-                "module com.example.treemap is there twice: " + tree.plugin("a-1.0.jar") + " and "
+                "module com.example.treemap was found twice: " + tree.plugin("a-1.0.jar") + " and "
                         + tree.plugin("b/a-1.1.jar") + ": remove one");
     }
 

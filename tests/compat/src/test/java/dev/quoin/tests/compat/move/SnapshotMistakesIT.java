@@ -94,12 +94,12 @@ class SnapshotMistakesIT {
             out.write(new byte[PAGES]);
         }
         Path zstd = Files.write(folder.resolve("snapshot.db"), new byte[] {0x28, (byte) 0xB5, 0x2F, (byte) 0xFD, 0});
-        says("../quoinutl", gzip + " is packed (gzip): unpack it first", restore(gzip));
-        says("../quoinutl", zstd + " is packed (zstd): unpack it first", restore(zstd));
-        says("../quoinutl", gzip + " is packed (gzip): unpack it first", List.of("hashkv", gzip.toString()));
+        says("../quoinutl", gzip + " is compressed or archived (gzip): unpack it first", restore(gzip));
+        says("../quoinutl", zstd + " is compressed or archived (zstd): unpack it first", restore(zstd));
+        says("../quoinutl", gzip + " is compressed or archived (gzip): unpack it first", List.of("hashkv", gzip.toString()));
         says(
                 "../quoinutl",
-                gzip + " is packed (gzip): unpack it first",
+                gzip + " is compressed or archived (gzip): unpack it first",
                 List.of("snapshot", "status", gzip.toString()));
     }
 }

@@ -60,9 +60,9 @@ class FullAuditDiskIT {
                 for (int i = 0; i < ROUNDS; i++) {
                     putAll(client, "key/" + i + "/", AT_ONCE);
                 }
-                node.log().awaitLine(line -> line.contains("the audit log cannot be written"), PATIENCE, "a warning");
+                node.log().awaitLine(line -> line.contains("cannot write the audit log"), PATIENCE, "a warning");
                 disk.free();
-                node.log().awaitLine(line -> line.contains("the audit log is written again"), PATIENCE, "its end");
+                node.log().awaitLine(line -> line.contains("resumed writing the audit log"), PATIENCE, "its end");
                 dropped = dropped(node);
                 putAll(client, "after/", 1);
                 node.terminate();

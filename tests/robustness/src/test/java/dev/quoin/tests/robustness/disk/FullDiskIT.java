@@ -119,7 +119,7 @@ class FullDiskIT {
                 ApiClient client = node.client()) {
             Throwable refusal = ledger.putUntilRefused(client, PUTS);
             assertThat(refusal).hasMessageContaining("etcdserver: mvcc: database space exceeded");
-            node.log().awaitLine(line -> line.contains("raising the alarm NOSPACE"), PATIENCE, "the reason");
+            node.log().awaitLine(line -> line.contains("raising the NOSPACE alarm"), PATIENCE, "the reason");
             ledger.check(client);
             System.out.println("full with " + ledger.size() + " keys of " + VALUE_BYTES + " bytes");
             terminate(node);

@@ -136,7 +136,7 @@ class EncryptionIT {
         assertThat(Marked.findings(folder).stream().filter(file -> file.equals(saved)))
                 .isEmpty();
         assertThat(tool("snapshot", "status", saved.toString()).errors())
-                .contains(saved + " is an encrypted snapshot: name its keys with --decrypt-with");
+                .contains(saved + " is an encrypted snapshot: pass its key file with --decrypt-with");
         assertThat(tool("hashkv", saved.toString(), "--decrypt-with", keys.toString())
                         .expectSuccess()
                         .text())
@@ -172,7 +172,7 @@ class EncryptionIT {
         Files.write(saved, damaged);
         assertThat(tool("hashkv", saved.toString(), "--decrypt-with", keys.toString())
                         .errors())
-                .containsPattern(saved + " is damaged: encrypted block \\d+ is not what was written");
+                .containsPattern(saved + " is damaged: encrypted block \\d+ failed authentication");
     }
 
     private CommandResult tool(String... words) {

@@ -82,7 +82,7 @@ class SecureClusterIT {
                         .issue());
         wrong.put("transport: certificate serial " + serial(revoked) + " revoked", revoked);
         wrong.put(
-                "it is not for one of the allowed hosts",
+                "certificate is not valid for any of the allowed hosts",
                 authority.certificate("root").hosts("other.example").issue());
         wrong.put(
                 "x509: certificate specifies an incompatible key usage",
