@@ -2,7 +2,7 @@ package dev.quoin.benchmarks.cli;
 
 import dev.quoin.benchmarks.compare.Comparison;
 import dev.quoin.benchmarks.compare.EndpointRun;
-import dev.quoin.benchmarks.compare.Findings;
+import dev.quoin.benchmarks.compare.Measurements;
 import dev.quoin.benchmarks.compare.Machine;
 import dev.quoin.benchmarks.compare.Plan;
 import dev.quoin.benchmarks.http2.GrpcConnector;
@@ -103,7 +103,7 @@ public final class Bench implements Callable<Integer> {
         if (plan.auth() && !which.tls.isEmpty()) {
             throw new IllegalArgumentException("--auth and --tls cannot be combined");
         }
-        Findings findings = new Findings(command.getErr());
+        Measurements findings = new Measurements(command.getErr());
         machine = Machine.facts(plan.folder());
         List<ServerInfo> servers = new ArrayList<>();
         String baseline;
@@ -138,7 +138,7 @@ public final class Bench implements Callable<Integer> {
         Caveats.busy(machine).ifPresent(warning -> command.getErr().println("bench: " + warning));
     }
 
-    private String compare(Plan plan, GrpcConnector connector, Findings findings, List<ServerInfo> servers)
+    private String compare(Plan plan, GrpcConnector connector, Measurements findings, List<ServerInfo> servers)
             throws IOException {
         List<ServerSpec> specs = which.specs();
         String baseline = which.baseline(specs);
@@ -156,7 +156,7 @@ public final class Bench implements Callable<Integer> {
     }
 
     private String single(
-            String endpoint, Plan plan, GrpcConnector connector, Findings findings, List<ServerInfo> servers)
+            String endpoint, Plan plan, GrpcConnector connector, Measurements findings, List<ServerInfo> servers)
             throws IOException {
         InetSocketAddress address = Endpoints.parse(endpoint);
         String label = address.getHostString() + ":" + address.getPort();

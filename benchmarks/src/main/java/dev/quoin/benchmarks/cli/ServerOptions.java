@@ -1,6 +1,6 @@
 package dev.quoin.benchmarks.cli;
 
-import dev.quoin.benchmarks.proc.ProcessAccount;
+import dev.quoin.benchmarks.proc.ProcessUsage;
 import dev.quoin.benchmarks.server.ServerSpec;
 import dev.quoin.benchmarks.server.ServerSpecs;
 import java.nio.file.Path;
@@ -119,13 +119,13 @@ final class ServerOptions {
     }
 
     @Nullable
-    ProcessAccount account() {
+    ProcessUsage account() {
         if (pid == null) {
             return null;
         }
         if (ProcessHandle.of(pid).isEmpty()) {
             throw new IllegalArgumentException("--pid: no process " + pid);
         }
-        return new ProcessAccount(pid);
+        return new ProcessUsage(pid);
     }
 }

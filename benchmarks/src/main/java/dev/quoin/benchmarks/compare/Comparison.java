@@ -20,22 +20,22 @@ public final class Comparison {
     }
 
     /** Runs all rounds on servers that are started once. */
-    public void alternate(GrpcConnector connector, Findings findings) throws IOException {
+    public void alternate(GrpcConnector connector, Measurements measurements) throws IOException {
         for (Workload workload : plan.workloads()) {
-            if (workload.isOfMaintenance()) {
+            if (workload.measuresMaintenance()) {
                 throw new IllegalArgumentException("--keep-running does not support the workload " + workload.text());
             }
         }
-        new Alternation(plan, connector, findings).run(servers);
+        new InterleavedComparison(plan, connector, measurements).run(servers);
     }
 
     /** Runs all rounds, each on new servers. */
-    public void run(GrpcConnector connector, Findings findings) throws IOException {
-        findings.progress(0, servers.getFirst().label(), "warming up the load generator, not measured");
-        new ServerVisit(plan.rehearsal(), servers.getFirst(), 0, connector, Findings.unseen()).run();
+    public void run(GrpcConnector connector, Measurements measurements) throws IOException {
+        measurements.progress(0, servers.getFirst().label(), "warming up the load generator, not measured");
+        new ServerRound(plan.generatorWarmUp(), servers.getFirst(), 0, connector, Measurements.silent()).run();
         for (int round = 1; round <= plan.rounds(); round++) {
             for (ServerSpec server : servers) {
-                new ServerVisit(plan, server, round, connector, findings).run();
+                new ServerRound(plan, server, round, connector, measurements).run();
             }
         }
     }

@@ -5,7 +5,7 @@ import dev.quoin.benchmarks.load.LoadGenerator;
 import dev.quoin.benchmarks.load.LoadShape;
 import dev.quoin.benchmarks.load.PhaseResult;
 import dev.quoin.benchmarks.load.Workload;
-import dev.quoin.benchmarks.proc.ProcessAccount;
+import dev.quoin.benchmarks.proc.ProcessUsage;
 import dev.quoin.benchmarks.report.PhaseRow;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,34 +21,34 @@ public final class EndpointRun {
 
     private final Plan plan;
     private final InetSocketAddress address;
-    private final @Nullable ProcessAccount account;
+    private final @Nullable ProcessUsage account;
     private @Nullable LoadShape filled;
 
     /** Creates a run. {@code account} is null unless the server's process is local and known. */
-    public EndpointRun(Plan plan, InetSocketAddress address, @Nullable ProcessAccount account) {
+    public EndpointRun(Plan plan, InetSocketAddress address, @Nullable ProcessUsage account) {
         this.plan = plan;
         this.address = address;
         this.account = account;
     }
 
     /** Runs all rounds. */
-    public void run(GrpcConnector connector, Findings findings) throws IOException {
+    public void run(GrpcConnector connector, Measurements measurements) throws IOException {
         String label = address.getHostString() + ":" + address.getPort();
         for (int round = 1; round <= plan.rounds(); round++) {
             for (Workload workload : plan.workloads()) {
                 LoadShape shape = workload.shape(plan.shape());
                 try (LoadGenerator load = new LoadGenerator(connector, List.of(address), shape)) {
                     if (workload.needsData() && (filled == null || !filled.hasSameData(shape))) {
-                        fill(load, shape, label, findings);
+                        fill(load, shape, label, measurements);
                     }
-                    findings.add(measure(load, workload, round, label));
+                    measurements.add(measure(load, workload, round, label));
                 }
             }
         }
     }
 
-    private void fill(LoadGenerator load, LoadShape shape, String label, Findings findings) throws IOException {
-        findings.progress(1, label, "filling " + shape.keys() + " keys");
+    private void fill(LoadGenerator load, LoadShape shape, String label, Measurements measurements) throws IOException {
+        measurements.progress(1, label, "filling " + shape.keys() + " keys");
         PhaseResult result = load.fill(FILL_LIMIT);
         if (result.errorCount() > 0) {
             throw new IOException(label + " failed to store all keys: " + result.errors());

@@ -24,7 +24,7 @@ public final class Machine {
     private static final int SYNCED_BYTES = 16 << 10;
 
     private static final int SYNCS = 201;
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
 
     private Machine() {}
 
@@ -42,7 +42,7 @@ public final class Machine {
         facts.put("%d KiB written there and synced".formatted(SYNCED_BYTES >> 10), syncMicros(folder) + " µs");
         facts.put("JVM of the load generator", Runtime.version().toString());
         facts.put("load average before the run", Files.readString(LOAD_AVERAGE).split(" ", 2)[0]);
-        facts.put(Caveats.BUSY, Processors.busyWithOthers(LOOK) + " %");
+        facts.put(Caveats.BUSY, Processors.busyWithOthers(SAMPLE_INTERVAL) + " %");
         return facts;
     }
 

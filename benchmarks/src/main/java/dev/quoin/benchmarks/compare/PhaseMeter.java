@@ -1,7 +1,7 @@
 package dev.quoin.benchmarks.compare;
 
 import dev.quoin.benchmarks.load.PhaseResult;
-import dev.quoin.benchmarks.proc.ProcessAccount;
+import dev.quoin.benchmarks.proc.ProcessUsage;
 import dev.quoin.benchmarks.proc.ThreadGroups;
 import dev.quoin.benchmarks.report.CurvePoint;
 import dev.quoin.benchmarks.report.PhaseRow;
@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class PhaseMeter {
     private static final double NANOS_PER_MICRO = 1e3;
 
-    private final @Nullable ProcessAccount server;
-    private final ProcessAccount client =
-            new ProcessAccount(ProcessHandle.current().pid(), false);
+    private final @Nullable ProcessUsage server;
+    private final ProcessUsage client =
+            new ProcessUsage(ProcessHandle.current().pid(), false);
 
     /** A phase of load that may fail. */
     @FunctionalInterface
@@ -26,7 +26,7 @@ final class PhaseMeter {
         PhaseResult run() throws IOException;
     }
 
-    PhaseMeter(@Nullable ProcessAccount server) {
+    PhaseMeter(@Nullable ProcessUsage server) {
         this.server = server;
     }
 

@@ -81,7 +81,7 @@ public record Plan(
     }
 
     /** Returns a shortened plan that warms up the load generator's own JVM. */
-    Plan rehearsal() {
+    Plan generatorWarmUp() {
         long keys = Math.min(shape.keys(), Math.max(shape.listKeys(), REHEARSAL_KEYS));
         Duration brief = time.compareTo(REHEARSAL) < 0 ? time : REHEARSAL;
         return new Plan(

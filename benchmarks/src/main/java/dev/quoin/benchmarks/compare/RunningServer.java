@@ -44,7 +44,7 @@ final class RunningServer implements AutoCloseable {
     /** Enables authentication if the plan requires it. */
     void enableUsers() throws IOException {
         if (plan.hasUsers(spec.label())) {
-            token = new Users(process.addresses().getFirst()).enable();
+            token = new AuthSetup(process.addresses().getFirst()).enable();
             connector.token(token);
         }
     }
@@ -72,12 +72,12 @@ final class RunningServer implements AutoCloseable {
     }
 
     /** Writes the keys that a workload needs, unless they exist. Returns true if it wrote them. */
-    boolean fill(Workload workload, int round, Findings findings) throws IOException {
+    boolean fill(Workload workload, int round, Measurements measurements) throws IOException {
         LoadShape shape = workload.shape(plan.shape());
         if (!workload.needsData() || filled != null && filled.hasSameData(shape)) {
             return false;
         }
-        findings.progress(round, label(), "filling " + shape.keys() + " keys");
+        measurements.progress(round, label(), "filling " + shape.keys() + " keys");
         try (LoadGenerator load = connect(shape)) {
             PhaseResult result = load.fill(FILL_LIMIT);
             fillRevisions += result.requests();

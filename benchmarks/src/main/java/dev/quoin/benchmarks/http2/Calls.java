@@ -69,7 +69,7 @@ final class Calls {
             return;
         }
         flow.forget(call);
-        call.answered(status);
+        call.onComplete(status);
         if (!queued.isEmpty() && flow.mayOpen(open.size())) {
             start(queued.remove(), out);
         }
@@ -80,7 +80,7 @@ final class Calls {
         lost.addAll(queued);
         open.clear();
         queued.clear();
-        lost.forEach(call -> call.answered(status));
+        lost.forEach(call -> call.onComplete(status));
     }
 
     void apply(Http2Settings settings, FrameOutput out) throws Http2Exception {

@@ -28,7 +28,7 @@ public abstract class GrpcCall {
      *
      * @param frame the message with its gRPC prefix; must not change until the call completes
      */
-    protected final void ask(EtcdMethods method, byte[] frame) {
+    protected final void setRequest(EtcdMethods method, byte[] frame) {
         this.method = method;
         this.frame = frame;
     }
@@ -37,12 +37,12 @@ public abstract class GrpcCall {
      * Called on the event loop when the call completes. {@link #received} stays valid until the call is restarted,
      * which this method may do.
      */
-    protected abstract void answered(GrpcStatus status);
+    protected abstract void onComplete(GrpcStatus status);
 
     /** Called with response bytes as they arrive. The buffer is valid only until this method returns. */
     protected void read(ByteBuf data) {}
 
-    /** Returns true if the client may send more requests on the same stream with {@link GrpcConnection#askMore}. */
+    /** Returns true if the client may send more requests on the same stream with {@link GrpcConnection#sendMore}. */
     protected boolean isOpenEnded() {
         return false;
     }

@@ -25,7 +25,7 @@ public final class GrpcConnection extends ByteToMessageDecoder {
     private static final int DEFAULT_WINDOW = 65_535;
 
     private final DefaultHttp2FrameReader reader = new DefaultHttp2FrameReader(new ResponseHeadersDecoder());
-    private final AnswerFrames frames = new AnswerFrames(this);
+    private final ResponseFrames frames = new ResponseFrames(this);
     private final Calls calls;
     private final CompletableFuture<GrpcConnection> ready;
 
@@ -60,7 +60,7 @@ public final class GrpcConnection extends ByteToMessageDecoder {
     }
 
     /** Sends the next request of a streaming call. Its previous request must have been sent completely. */
-    public void askMore(GrpcCall call) {
+    public void sendMore(GrpcCall call) {
         calls.more(call, output());
     }
 

@@ -17,7 +17,7 @@ public final class OneCall extends GrpcCall {
                 .putInt(message.length)
                 .put(message)
                 .array();
-        ask(method, frame);
+        setRequest(method, frame);
     }
 
     /** Makes the call. The future completes with its status, or exceptionally if connecting fails. */
@@ -34,7 +34,7 @@ public final class OneCall extends GrpcCall {
     }
 
     @Override
-    protected void answered(GrpcStatus status) {
+    protected void onComplete(GrpcStatus status) {
         done.complete(status);
     }
 }

@@ -37,7 +37,7 @@ public class RecordBenchmark {
     private final byte[] key = KeySpace.key(123_456);
     private final byte[] value = new byte[VALUE_BYTES];
     private final KvRecord record = new KvRecord();
-    private final WireBuffer answer = new WireBuffer(1024);
+    private final WireBuffer response = new WireBuffer(1024);
     private byte[] stored = {};
     private ByteBuffer heap = ByteBuffer.allocate(0);
     private ByteBuffer direct = ByteBuffer.allocateDirect(0);
@@ -94,7 +94,7 @@ public class RecordBenchmark {
     /** Appends one key to a response: a tag, a length and the stored bytes, without decoding. */
     @Benchmark
     public int appendToAnswer() {
-        answer.clear();
-        return answer.message(KVS_FIELD, stored).size();
+        response.clear();
+        return response.message(KVS_FIELD, stored).size();
     }
 }

@@ -9,7 +9,7 @@ import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.benchmarks.load.KeySpace;
-import dev.quoin.benchmarks.server.Folders;
+import dev.quoin.benchmarks.server.Directories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ public class StoreBenchmark {
     private final SplittableRandom random = new SplittableRandom(1);
     private final byte[] value = new byte[VALUE_BYTES];
     private @Nullable StorageBackend opened;
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     /** Called by JMH. */
     public StoreBenchmark() {}
@@ -66,10 +66,10 @@ public class StoreBenchmark {
     /** Fills a store. */
     @Setup(Level.Trial)
     public void open() throws IOException {
-        folder = Files.createTempDirectory("quoin-jmh-");
+        directory = Files.createTempDirectory("quoin-jmh-");
         StorageBackendProvider provider = Backends.named(backend);
         ConfigValues defaults = provider.configSpec().read(Map.of());
-        opened = provider.open(defaults, new StorageBackendContext(folder, List.of(TABLE)));
+        opened = provider.open(defaults, new StorageBackendContext(directory, List.of(TABLE)));
         random.nextBytes(value);
         for (int i = 0; i < KEYS; i += BATCH) {
             put(i, 1);
@@ -81,7 +81,7 @@ public class StoreBenchmark {
     @TearDown(Level.Trial)
     public void close() throws IOException {
         store().close();
-        Folders.delete(folder);
+        Directories.delete(directory);
     }
 
     private StorageBackend store() {

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  * Creates the writers of a watch workload, routes each event to the writer that caused it, and measures the latency
  * from put to event.
  */
-final class FanOut implements Client.Maker, Audience {
+final class FanOut implements Client.Maker, EventSink {
     private final AtomicReferenceArray<WatchedWriter> writers;
     private final Map<EventExecutor, Tally> tallies;
     private final int listeners;
@@ -30,12 +30,12 @@ final class FanOut implements Client.Maker, Audience {
     }
 
     @Override
-    public void told(EventExecutor loop, ByteBuf in, int valueAt) {
+    public void onEvent(EventExecutor loop, ByteBuf in, int valueAt) {
         long now = System.nanoTime();
         Tally tally = tallies.get(loop);
         if (tally != null) {
             tally.success(now - in.getLong(valueAt), now);
         }
-        writers.get(in.getInt(valueAt + Long.BYTES)).told(now);
+        writers.get(in.getInt(valueAt + Long.BYTES)).onEvent(now);
     }
 }

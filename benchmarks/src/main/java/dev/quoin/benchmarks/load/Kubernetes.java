@@ -48,7 +48,7 @@ final class Kubernetes {
                 requests.update(640),
                 requests.get(false, 350),
                 page,
-                requests.list(EtcdMethods.KV_RANGE_STREAM, 2).otherwise(page),
+                requests.list(EtcdMethods.KV_RANGE_STREAM, 2).fallback(page),
                 requests.grant(6));
     }
 

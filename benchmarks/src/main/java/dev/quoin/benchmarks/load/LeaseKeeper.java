@@ -22,7 +22,7 @@ final class LeaseKeeper extends GrpcCall implements Client {
     private final Tally tally;
     private final long lease;
     private final byte[] keepAlive;
-    private final AnswerMessages messages = new AnswerMessages(this::kept);
+    private final ResponseMessages messages = new ResponseMessages(this::kept);
     private boolean streaming;
     private long startedNanos;
 
@@ -43,7 +43,7 @@ final class LeaseKeeper extends GrpcCall implements Client {
     @Override
     public void next(long now) {
         if (!streaming) {
-            ask(
+            setRequest(
                     EtcdMethods.LEASE_GRANT,
                     Frames.of(List.of(LeaseGrantRequest.newBuilder()
                             .setID(lease)
@@ -58,7 +58,7 @@ final class LeaseKeeper extends GrpcCall implements Client {
             return;
         }
         startedNanos = now;
-        connection.askMore(this);
+        connection.sendMore(this);
     }
 
     @Override
@@ -95,7 +95,7 @@ final class LeaseKeeper extends GrpcCall implements Client {
 
     /** The lease was granted, or a call failed. */
     @Override
-    protected void answered(GrpcStatus status) {
+    protected void onComplete(GrpcStatus status) {
         long now = System.nanoTime();
         if (streaming || !status.isOk()) {
             tally.failure(status, now);
@@ -104,7 +104,7 @@ final class LeaseKeeper extends GrpcCall implements Client {
         }
         streaming = true;
         startedNanos = now;
-        ask(EtcdMethods.LEASE_KEEP_ALIVE, keepAlive);
+        setRequest(EtcdMethods.LEASE_KEEP_ALIVE, keepAlive);
         connection.start(this);
     }
 }

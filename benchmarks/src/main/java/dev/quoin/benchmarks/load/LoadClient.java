@@ -68,10 +68,10 @@ final class LoadClient extends GrpcCall implements Client {
             begin(number, now);
             return;
         }
-        connection.executor().schedule(() -> askLater(number), early, TimeUnit.NANOSECONDS);
+        connection.executor().schedule(() -> sendScheduled(number), early, TimeUnit.NANOSECONDS);
     }
 
-    private void askLater(long number) {
+    private void sendScheduled(long number) {
         if (connection.isOpen()) {
             begin(number, System.nanoTime());
             connection.flush();
@@ -85,18 +85,18 @@ final class LoadClient extends GrpcCall implements Client {
         current = operations.get(choice);
         byte[] frame = frames.get(choice);
         current.template().fill(frame, phase.order().next(number, current.span(), random), phase.values(), random);
-        ask(current.method(), frame);
+        setRequest(current.method(), frame);
         startedNanos = phase.budget().due(number, now);
         connection.start(this);
     }
 
     @Override
-    protected void answered(GrpcStatus status) {
+    protected void onComplete(GrpcStatus status) {
         long now = System.nanoTime();
-        Operation otherwise = current.otherwise();
-        if (status.isUnimplemented() && otherwise != null) {
-            operations.set(choice, otherwise);
-            frames.set(choice, otherwise.template().newFrame());
+        Operation fallback = current.fallback();
+        if (status.isUnimplemented() && fallback != null) {
+            operations.set(choice, fallback);
+            frames.set(choice, fallback.template().newFrame());
             next(now);
             return;
         }
@@ -107,8 +107,8 @@ final class LoadClient extends GrpcCall implements Client {
         }
         if (!status.isOk()) {
             tally.failure(status, now);
-        } else if (received() < current.leastAnswer()) {
-            tally.shortAnswer(received(), current.leastAnswer(), now);
+        } else if (received() < current.minResponseBytes()) {
+            tally.shortResponse(received(), current.minResponseBytes(), now);
         } else if (measured) {
             tally.success(now - startedNanos, now);
         } else {

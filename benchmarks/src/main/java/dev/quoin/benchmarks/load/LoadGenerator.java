@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Holds the connections to one server and runs load phases over them sequentially. Not thread-safe. */
 public final class LoadGenerator implements AutoCloseable {
     /** How long to wait for the last responses of a phase. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
     private static final int FILL_TXN_OPS = 64;
     private static final int FILL_TXN_BYTES = 1 << 19;
@@ -95,8 +95,8 @@ public final class LoadGenerator implements AutoCloseable {
         List<WatchRequest> watches = workload.watches(shape);
         if (!watches.isEmpty()) {
             watching = Watching.begin(connections, watches);
-            if (!workload.isOfEvents()) {
-                watching.askProgress(Kubernetes.PROGRESS_MILLIS);
+            if (!workload.measuresEvents()) {
+                watching.requestProgress(Kubernetes.PROGRESS_MILLIS);
             }
         }
         watched = workload;
@@ -120,9 +120,9 @@ public final class LoadGenerator implements AutoCloseable {
             maker = LeaseKeeper::of;
         } else if (workload == Workload.READS_UNDER_WRITES) {
             maker = ReadsUnderWrites::client;
-        } else if (watching != null && workload.isOfEvents()) {
+        } else if (watching != null && workload.measuresEvents()) {
             FanOut events = new FanOut(clients, workload.listeners(shape), tallies);
-            watching.audience(events);
+            watching.eventSink(events);
             maker = events;
         }
         return run(
@@ -160,11 +160,11 @@ public final class LoadGenerator implements AutoCloseable {
             Phase phase,
             Client.Maker maker,
             Map<EventExecutor, Tally> tallies,
-            int place,
+            int connectionIndex,
             int first,
             int clients) {
         Tally tally = Objects.requireNonNull(tallies.get(connection.executor()));
-        long seed = shape.seed() + 1_000_003L * phases + 31L * place;
+        long seed = shape.seed() + 1_000_003L * phases + 31L * connectionIndex;
         connection.executor().execute(() -> {
             long now = System.nanoTime();
             for (int i = 0; i < clients; i++) {
@@ -179,10 +179,10 @@ public final class LoadGenerator implements AutoCloseable {
         CompletableFuture<String> lost = watching == null ? new CompletableFuture<>() : watching.failure();
         lost.thenRun(phase::abandon);
         try {
-            Duration most = time.plus(PATIENCE);
-            if (!phase.running().await(most.toMillis(), TimeUnit.MILLISECONDS)) {
+            Duration max = time.plus(RESPONSE_TIMEOUT);
+            if (!phase.running().await(max.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IOException(phase.running().getCount() + " requests had no response after "
-                        + PATIENCE.toSeconds() + " seconds");
+                        + RESPONSE_TIMEOUT.toSeconds() + " seconds");
             }
             if (lost.isDone()) {
                 throw new IOException(lost.join());

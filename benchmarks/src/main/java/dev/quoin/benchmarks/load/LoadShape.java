@@ -63,9 +63,9 @@ public record LoadShape(
         return keys == other.keys && valueBytes == other.valueBytes;
     }
 
-    private static void require(long value, long least, long most, String option) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(option + " must be from " + least + " to " + most + ", not " + value);
+    private static void require(long value, long min, long max, String option) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(option + " must be from " + min + " to " + max + ", not " + value);
         }
     }
 }

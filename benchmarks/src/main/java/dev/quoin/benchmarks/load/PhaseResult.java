@@ -31,7 +31,7 @@ public record PhaseResult(
             beside += tally.beside;
             tally.errors.forEach((kind, count) -> errors.merge(kind, count, Long::sum));
             unsupported.addAll(tally.unsupported);
-            end = Math.max(end, tally.lastAnswerNanos);
+            end = Math.max(end, tally.lastResponseNanos);
         }
         return new PhaseResult(latencies, beside, errors, unsupported, end - startNanos);
     }

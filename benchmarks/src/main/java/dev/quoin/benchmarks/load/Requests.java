@@ -31,14 +31,14 @@ final class Requests {
                 .setKey(RequestTemplate.keyMark(0))
                 .setSerializable(serializable)
                 .build();
-        return operation(EtcdMethods.KV_RANGE, request, weight, 1, answerOf(1));
+        return operation(EtcdMethods.KV_RANGE, request, weight, 1, minResponseSize(1));
     }
 
     /** Returns a get of the first key, regardless of the key that the phase chooses. */
     Operation getFirst(int weight) {
         RangeRequest request =
                 RangeRequest.newBuilder().setKey(KeySpace.keyString(0)).build();
-        return operation(EtcdMethods.KV_RANGE, request, weight, 1, answerOf(1));
+        return operation(EtcdMethods.KV_RANGE, request, weight, 1, minResponseSize(1));
     }
 
     /** A call that does nothing. */
@@ -51,7 +51,7 @@ final class Requests {
                 .setKey(RequestTemplate.keyMark(0))
                 .setRangeEnd(RequestTemplate.keyMark(shape.listKeys()))
                 .build();
-        return operation(method, request, weight, shape.listKeys(), answerOf(shape.listKeys()));
+        return operation(method, request, weight, shape.listKeys(), minResponseSize(shape.listKeys()));
     }
 
     /** Returns a request for the first page of a list. */
@@ -61,7 +61,7 @@ final class Requests {
                 .setRangeEnd(RequestTemplate.keyMark(of))
                 .setLimit(limit)
                 .build();
-        return operation(EtcdMethods.KV_RANGE, request, weight, of, answerOf(limit));
+        return operation(EtcdMethods.KV_RANGE, request, weight, of, minResponseSize(limit));
     }
 
     /** A lease that outlives the run. */
@@ -105,11 +105,11 @@ final class Requests {
                 .build();
     }
 
-    private long answerOf(long keys) {
+    private long minResponseSize(long keys) {
         return GrpcCall.PREFIX_BYTES + keys * (KeySpace.KEY_BYTES + shape.valueBytes());
     }
 
-    private Operation operation(EtcdMethods method, MessageLite message, int weight, long span, long leastAnswer) {
-        return new Operation(method, new RequestTemplate(message, shape.valueBytes()), weight, span, leastAnswer, null);
+    private Operation operation(EtcdMethods method, MessageLite message, int weight, long span, long minResponseBytes) {
+        return new Operation(method, new RequestTemplate(message, shape.valueBytes()), weight, span, minResponseBytes, null);
     }
 }

@@ -20,25 +20,25 @@ final class Tally {
     /** The number of successful background requests, whose latency is not measured. */
     long beside;
 
-    long lastAnswerNanos = System.nanoTime();
+    long lastResponseNanos = System.nanoTime();
 
     void success(long nanos, long now) {
         latencies.recordValue(Math.min(nanos, LONGEST_NANOS));
-        lastAnswerNanos = now;
+        lastResponseNanos = now;
     }
 
     void failure(GrpcStatus status, long now) {
         error("status " + status.code() + ": " + status.message());
-        lastAnswerNanos = now;
+        lastResponseNanos = now;
     }
 
     void unsupported(EtcdMethods method) {
         unsupported.add(method.path());
     }
 
-    void shortAnswer(long bytes, long least, long now) {
-        error("a response of " + bytes + " bytes; expected at least " + least);
-        lastAnswerNanos = now;
+    void shortResponse(long bytes, long min, long now) {
+        error("a response of " + bytes + " bytes; expected at least " + min);
+        lastResponseNanos = now;
     }
 
     private void error(String kind) {

@@ -13,19 +13,19 @@ import java.util.List;
 /**
  * The watches of one connection, sharing one stream as in client libraries. Confined to the connection's event loop.
  */
-final class WatchCall extends GrpcCall implements WatchAnswer.Listener {
+final class WatchCall extends GrpcCall implements WatchResponseParser.Listener {
     private static final byte[] PROGRESS = Frames.of(List.of(WatchRequest.newBuilder()
             .setProgressRequest(WatchProgressRequest.getDefaultInstance())
             .build()));
 
     private final GrpcConnection connection;
     private final Watching owner;
-    private final AnswerMessages messages = new AnswerMessages((in, end) -> WatchAnswer.read(in, end, this));
+    private final ResponseMessages messages = new ResponseMessages((in, end) -> WatchResponseParser.read(in, end, this));
 
     WatchCall(GrpcConnection connection, List<? extends MessageLite> creations, Watching owner) {
         this.connection = connection;
         this.owner = owner;
-        ask(EtcdMethods.WATCH, Frames.of(creations));
+        setRequest(EtcdMethods.WATCH, Frames.of(creations));
     }
 
     GrpcConnection connection() {
@@ -33,10 +33,10 @@ final class WatchCall extends GrpcCall implements WatchAnswer.Listener {
     }
 
     /** Sends a progress request, as kube-apiserver does while its readers wait for a revision. */
-    void askProgress() {
+    void requestProgress() {
         if (isSent()) {
-            ask(EtcdMethods.WATCH, PROGRESS);
-            connection.askMore(this);
+            setRequest(EtcdMethods.WATCH, PROGRESS);
+            connection.sendMore(this);
             connection.flush();
         }
     }
@@ -52,7 +52,7 @@ final class WatchCall extends GrpcCall implements WatchAnswer.Listener {
     }
 
     @Override
-    protected void answered(GrpcStatus status) {
+    protected void onComplete(GrpcStatus status) {
         owner.failed("a watch stream ended with status " + status.code() + ": " + status.message());
     }
 
@@ -68,6 +68,6 @@ final class WatchCall extends GrpcCall implements WatchAnswer.Listener {
 
     @Override
     public void event(ByteBuf in, int valueAt, int length) {
-        owner.audience().told(connection.executor(), in, valueAt);
+        owner.eventSink().onEvent(connection.executor(), in, valueAt);
     }
 }

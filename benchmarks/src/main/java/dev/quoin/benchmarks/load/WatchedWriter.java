@@ -46,13 +46,13 @@ final class WatchedWriter extends GrpcCall implements Client {
         awaited.set(listeners + 1);
         put.template().fill(frame, phase.order().next(request, put.span(), random), phase.values(), random);
         put.template().stamp(frame, System.nanoTime(), number);
-        ask(put.method(), frame);
+        setRequest(put.method(), frame);
         connection.start(this);
         connection.flush();
     }
 
     /** Counts one notification. May be called on any event loop. */
-    void told(long now) {
+    void onEvent(long now) {
         if (awaited.decrementAndGet() == 0) {
             if (connection.executor().inEventLoop()) {
                 next(now);
@@ -63,10 +63,10 @@ final class WatchedWriter extends GrpcCall implements Client {
     }
 
     @Override
-    protected void answered(GrpcStatus status) {
+    protected void onComplete(GrpcStatus status) {
         long now = System.nanoTime();
         if (status.isOk()) {
-            told(now);
+            onEvent(now);
         } else {
             tally.failure(status, now);
             next(now);

@@ -12,14 +12,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Watches that stay open from phase to phase, spread evenly over the connections. */
 final class Watching implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final List<WatchCall> calls = new ArrayList<>();
     private final List<Future<?>> timers = new ArrayList<>();
     private final AtomicInteger awaited;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
-    private volatile Audience audience = Audience.NONE;
+    private volatile EventSink eventSink = EventSink.NONE;
 
     private Watching(int watches) {
         awaited = new AtomicInteger(watches);
@@ -43,7 +43,7 @@ final class Watching implements AutoCloseable {
             });
         }
         try {
-            watching.ready.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+            watching.ready.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
         } catch (RuntimeException e) {
             watching.close();
             throw new IOException("cannot watch: " + watching.failure.getNow("no answer"), e);
@@ -67,21 +67,21 @@ final class Watching implements AutoCloseable {
         return failure;
     }
 
-    Audience audience() {
-        return audience;
+    EventSink eventSink() {
+        return eventSink;
     }
 
     /** Sets the receiver of subsequent events. */
-    void audience(Audience next) {
-        audience = next;
+    void eventSink(EventSink next) {
+        eventSink = next;
     }
 
     /** Starts sending periodic progress requests on every stream. */
-    void askProgress(long millis) {
+    void requestProgress(long millis) {
         for (WatchCall call : calls) {
             timers.add(call.connection()
                     .executor()
-                    .scheduleAtFixedRate(call::askProgress, millis, millis, TimeUnit.MILLISECONDS));
+                    .scheduleAtFixedRate(call::requestProgress, millis, millis, TimeUnit.MILLISECONDS));
         }
     }
 

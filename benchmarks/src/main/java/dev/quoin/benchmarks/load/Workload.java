@@ -87,12 +87,12 @@ public enum Workload {
     }
 
     /** Returns true if the workload measures puts before and during maintenance. */
-    public boolean isOfMaintenance() {
+    public boolean measuresMaintenance() {
         return this == COMPACTION || this == SNAPSHOT;
     }
 
     /** Returns true if the workload measures watch events. */
-    boolean isOfEvents() {
+    boolean measuresEvents() {
         return this == WATCH || this == WATCH_PREFIX || this == WATCH_OWN;
     }
 
@@ -150,7 +150,7 @@ public enum Workload {
             throw new IllegalArgumentException(
                     "--list-keys " + shape.listKeys() + " is more than --keys " + shape.keys());
         }
-        if (isOfEvents() && shape.valueBytes() < WatchedWriter.STAMP_BYTES) {
+        if (measuresEvents() && shape.valueBytes() < WatchedWriter.STAMP_BYTES) {
             throw new IllegalArgumentException("--value-size must be at least " + WatchedWriter.STAMP_BYTES + " for "
                     + text + ", not " + shape.valueBytes());
         }

@@ -46,11 +46,11 @@ public final class Processors {
     }
 
     /** Samples for the given time and returns the CPU usage of other processes in percent. */
-    public static long busyWithOthers(Duration look) throws IOException {
+    public static long busyWithOthers(Duration sampleTime) throws IOException {
         Ticks before = ticks();
         long own = own();
         try {
-            Thread.sleep(look);
+            Thread.sleep(sampleTime);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

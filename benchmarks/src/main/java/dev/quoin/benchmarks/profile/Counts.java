@@ -20,10 +20,10 @@ final class Counts {
     }
 
     /** Returns the names with the highest counts, up to the given limit. Ties are ordered by name. */
-    List<Share> largest(int most) {
+    List<Share> largest(int limit) {
         return counts.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()))
-                .limit(most)
+                .limit(limit)
                 .map(e -> new Share(e.getKey(), 100.0 * e.getValue() / total))
                 .toList();
     }

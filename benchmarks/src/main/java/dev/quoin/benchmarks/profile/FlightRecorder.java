@@ -70,12 +70,12 @@ public final class FlightRecorder {
         command.add(Long.toString(pid));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         try {
             // jcmd reports some errors with exit code 0.
-            boolean refused = said.contains("Could not") || said.contains("Exception") || said.contains("not found");
+            boolean refused = output.contains("Could not") || output.contains("Exception") || output.contains("not found");
             if (process.waitFor() != 0 || refused) {
-                throw new IOException("cannot profile process " + pid + ": " + withoutTrace(said));
+                throw new IOException("cannot profile process " + pid + ": " + withoutTrace(output));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -83,7 +83,7 @@ public final class FlightRecorder {
         }
     }
 
-    private static String withoutTrace(String said) {
-        return said.lines().filter(line -> !line.startsWith("\tat ")).collect(Collectors.joining(" "));
+    private static String withoutTrace(String output) {
+        return output.lines().filter(line -> !line.startsWith("\tat ")).collect(Collectors.joining(" "));
     }
 }

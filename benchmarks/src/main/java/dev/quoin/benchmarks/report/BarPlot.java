@@ -19,13 +19,13 @@ final class BarPlot {
     private BarPlot() {}
 
     static String of(String title, String format, List<Bar> bars, Palette palette) {
-        double most = bars.stream()
+        double max = bars.stream()
                 .map(Bar::values)
                 .flatMap(Collection::stream)
                 .mapToDouble(Double::doubleValue)
                 .max()
                 .orElse(0);
-        double scale = most > 0 ? (WIDTH - LEFT - RIGHT) / most : 0;
+        double scale = max > 0 ? (WIDTH - LEFT - RIGHT) / max : 0;
         Svg svg = new Svg(WIDTH, TOP + STEP * bars.size() + 6, title).text(0, 14, "start", title);
         for (int i = 0; i < bars.size(); i++) {
             Bar bar = bars.get(i);
@@ -34,7 +34,7 @@ final class BarPlot {
             svg.text(LEFT - 6.0, y + 13, "end", bar.server)
                     .rectangle(LEFT, y, median * scale, BAR, palette.of(bar.server));
             bar.values.forEach(value -> svg.dot(LEFT + value * scale, y + BAR / 2.0));
-            double end = Median.of(bar.values).most() * scale;
+            double end = Median.of(bar.values).max() * scale;
             svg.text(LEFT + end + 8, y + 13, "start", String.format(Locale.ROOT, format, median));
         }
         return svg.end();

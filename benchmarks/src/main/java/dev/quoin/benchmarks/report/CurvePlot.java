@@ -15,22 +15,22 @@ final class CurvePlot {
     private static final int BOTTOM = 24;
     private static final double[] PERCENTILES = {0, 90, 99, 99.9, 99.99};
 
-    private final double leastLog;
-    private final double mostLog;
+    private final double minLog;
+    private final double maxLog;
 
     private CurvePlot(List<PhaseRow> rows) {
-        double least = rows.stream()
+        double min = rows.stream()
                 .flatMap(row -> row.curve().stream())
                 .mapToDouble(CurvePoint::micros)
                 .min()
                 .orElse(1);
-        double most = rows.stream()
+        double max = rows.stream()
                 .flatMap(row -> row.curve().stream())
                 .mapToDouble(CurvePoint::micros)
                 .max()
                 .orElse(10);
-        leastLog = Math.floor(Math.log10(Math.max(1, least)));
-        mostLog = Math.max(leastLog + 1, Math.ceil(Math.log10(Math.max(1, most))));
+        minLog = Math.floor(Math.log10(Math.max(1, min)));
+        maxLog = Math.max(minLog + 1, Math.ceil(Math.log10(Math.max(1, max))));
     }
 
     static String of(String title, List<PhaseRow> rows, Palette palette) {
@@ -44,7 +44,7 @@ final class CurvePlot {
     }
 
     private void drawGrid(Svg svg) {
-        for (double log = leastLog; log <= mostLog; log++) {
+        for (double log = minLog; log <= maxLog; log++) {
             svg.line(LEFT, y(log), WIDTH - RIGHT, y(log)).text(LEFT - 5.0, y(log) + 4, "end", duration(log));
         }
         for (double percentile : PERCENTILES) {
@@ -68,7 +68,7 @@ final class CurvePlot {
     }
 
     private double y(double log) {
-        return HEIGHT - BOTTOM - (log - leastLog) / (mostLog - leastLog) * (HEIGHT - TOP - BOTTOM);
+        return HEIGHT - BOTTOM - (log - minLog) / (maxLog - minLog) * (HEIGHT - TOP - BOTTOM);
     }
 
     private static String duration(double log) {

@@ -7,10 +7,10 @@ import java.util.List;
  * The median and range of a metric over several rounds.
  *
  * @param value the median; for an even number of rounds, the mean of the middle two
- * @param least the minimum
- * @param most the maximum
+ * @param min the minimum
+ * @param max the maximum
  */
-public record Median(double value, double least, double most) {
+public record Median(double value, double min, double max) {
     /** Computes the median and range of a non-empty collection. */
     public static Median of(Collection<Double> values) {
         if (values.isEmpty()) {
@@ -24,6 +24,6 @@ public record Median(double value, double least, double most) {
 
     /** Returns all three values divided by {@code base}. */
     Median over(double base) {
-        return new Median(value / base, least / base, most / base);
+        return new Median(value / base, min / base, max / base);
     }
 }

@@ -23,7 +23,7 @@ final class RatioPlot {
     static String of(String title, List<String> panels, List<String> servers, List<Row> rows) {
         int width = NAMES + panels.size() * (PANEL + GAP);
         int bottom = TOP + STEP * rows.size();
-        Svg svg = new Svg(width, bottom + 10, title).ownPaper().text(10, 20, "start", title);
+        Svg svg = new Svg(width, bottom + 10, title).standalone().text(10, 20, "start", title);
         for (int i = 0; i < servers.size(); i++) {
             double x = width - (double) LEGEND_STEP * (servers.size() - i);
             svg.mark(x, 16, i, Palette.other(i)).text(x + 9, 20, "start", servers.get(i));

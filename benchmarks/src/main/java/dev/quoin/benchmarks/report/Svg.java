@@ -14,7 +14,7 @@ final class Svg {
     }
 
     /** Adds styles and a background, so that the image is readable as a standalone file. Call this first. */
-    Svg ownPaper() {
+    Svg standalone() {
         add("<style>.paper~text{font:12px sans-serif;fill:#222}.paper~.grid{stroke:#8884}</style>");
         add("<rect class=\"paper\" width=\"100%%\" height=\"100%%\" fill=\"#fff\"/>");
         return this;

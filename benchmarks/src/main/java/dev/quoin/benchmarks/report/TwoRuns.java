@@ -19,24 +19,24 @@ public final class TwoRuns {
     /** Returns a table for each workload in both runs, matching servers by label. */
     public static String compare(Report before, Report after) {
         Summary old = new Summary(before);
-        Summary young = new Summary(after);
+        Summary newer = new Summary(after);
         List<Grid> tables = old.titles().stream()
-                .map(title -> new Grid(title, HEADER, rows(title, old, young)))
+                .map(title -> new Grid(title, HEADER, rows(title, old, newer)))
                 .filter(table -> !table.rows().isEmpty())
                 .toList();
         return TerminalReport.text(tables);
     }
 
-    private static List<List<String>> rows(String title, Summary old, Summary young) {
+    private static List<List<String>> rows(String title, Summary old, Summary newer) {
         List<List<String>> rows = new ArrayList<>();
         for (String server : old.servers()) {
             for (Metric metric : METRICS) {
                 Optional<Median> before = old.median(title, server, metric);
-                Optional<Median> after = young.median(title, server, metric);
+                Optional<Median> after = newer.median(title, server, metric);
                 if (before.isPresent() && after.isPresent()) {
                     boolean single = Math.min(
                                     old.rows(title, server).size(),
-                                    young.rows(title, server).size())
+                                    newer.rows(title, server).size())
                             == 1;
                     rows.add(row(server, metric, before.get(), after.get(), single));
                 }
@@ -47,7 +47,7 @@ public final class TwoRuns {
 
     /** Returns one row. {@code single} means that one run has only one round, so its noise is unknown. */
     private static List<String> row(String server, Metric metric, Median before, Median after, boolean single) {
-        boolean differs = before.most() < after.least() || after.most() < before.least();
+        boolean differs = before.max() < after.min() || after.max() < before.min();
         return List.of(
                 server,
                 metric.title(),
@@ -60,7 +60,7 @@ public final class TwoRuns {
     }
 
     private static String rounds(Metric metric, Median median) {
-        return number(metric, median.least()) + " to " + number(metric, median.most());
+        return number(metric, median.min()) + " to " + number(metric, median.max());
     }
 
     private static String number(Metric metric, double value) {

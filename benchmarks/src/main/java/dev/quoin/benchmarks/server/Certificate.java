@@ -17,8 +17,8 @@ record Certificate(Path certificate, Path key) {
     private static final String ALIAS = "bench";
 
     /** Generates a certificate in the given directory. */
-    static Certificate in(Path folder) throws IOException {
-        Path store = folder.resolve("member.p12");
+    static Certificate in(Path directory) throws IOException {
+        Path store = directory.resolve("member.p12");
         String keytool =
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         Process made = new ProcessBuilder((keytool + " -genkeypair -storetype PKCS12 -keystore " + store
@@ -28,29 +28,29 @@ record Certificate(Path certificate, Path key) {
                         .split(" "))
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         try {
             KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
             return new Certificate(
                     write(
-                            folder,
+                            directory,
                             "member.crt",
                             "CERTIFICATE",
                             keys.getCertificate(ALIAS).getEncoded()),
                     write(
-                            folder,
+                            directory,
                             "member.key",
                             "PRIVATE KEY",
                             keys.getKey(ALIAS, PASSWORD.toCharArray()).getEncoded()));
         } catch (GeneralSecurityException | IOException e) {
-            throw new IOException("keytool failed to create a certificate: " + said.strip(), e);
+            throw new IOException("keytool failed to create a certificate: " + output.strip(), e);
         }
     }
 
-    private static Path write(Path folder, String name, String kind, byte[] content) throws IOException {
+    private static Path write(Path directory, String name, String kind, byte[] content) throws IOException {
         String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
         return Files.writeString(
-                folder.resolve(name), "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n");
+                directory.resolve(name), "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n");
     }
 
     /**

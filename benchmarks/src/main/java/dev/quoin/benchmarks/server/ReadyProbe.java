@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 /** Polls a server with reads until it responds. */
 public final class ReadyProbe {
     private static final Duration PAUSE = Duration.ofMillis(10);
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
     private static final RangeRequest READ =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("ready")).build();
@@ -54,7 +54,7 @@ public final class ReadyProbe {
     private boolean isReady() throws IOException {
         try {
             return OneCall.make(connector, address, EtcdMethods.KV_RANGE, READ)
-                    .get(ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .get(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .isOk();
         } catch (ExecutionException | TimeoutException e) {
             return false;

@@ -25,7 +25,7 @@ public final class ServerHome implements AutoCloseable {
     private static final int EPHEMERAL_PORTS = 32_768;
 
     private final ServerSpec spec;
-    private final Path folder;
+    private final Path directory;
     private final @Nullable Certificate certificate;
     private final List<InetSocketAddress> clients = new ArrayList<>();
     private final List<InetSocketAddress> peers = new ArrayList<>();
@@ -38,8 +38,8 @@ public final class ServerHome implements AutoCloseable {
             peers.add(freeAddress());
         }
         // Use an absolute path, because this is also the servers' working directory.
-        folder = Files.createTempDirectory(parent.toAbsolutePath(), "quoin-bench-" + spec.label() + "-");
-        certificate = spec.tls() ? Certificate.in(folder) : null;
+        directory = Files.createTempDirectory(parent.toAbsolutePath(), "quoin-bench-" + spec.label() + "-");
+        certificate = spec.tls() ? Certificate.in(directory) : null;
     }
 
     /**
@@ -74,15 +74,15 @@ public final class ServerHome implements AutoCloseable {
     }
 
     Path log(int member) {
-        return folder.resolve("server-" + member + ".log");
+        return directory.resolve("server-" + member + ".log");
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
     private Path data() {
-        return folder.resolve("data");
+        return directory.resolve("data");
     }
 
     List<String> command(int member) {
@@ -116,11 +116,11 @@ public final class ServerHome implements AutoCloseable {
 
     /** Returns the disk space that the data of all members occupies. */
     public long bytesOnDisk() throws IOException {
-        return Folders.bytesOnDisk(data());
+        return Directories.bytesOnDisk(data());
     }
 
     @Override
     public void close() throws IOException {
-        Folders.delete(folder);
+        Directories.delete(directory);
     }
 }

@@ -1,7 +1,7 @@
 package dev.quoin.benchmarks.server;
 
 import dev.quoin.benchmarks.http2.GrpcConnector;
-import dev.quoin.benchmarks.proc.ProcessAccount;
+import dev.quoin.benchmarks.proc.ProcessUsage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ public final class ServerProcess implements AutoCloseable {
 
     private synchronized void launch(int member) throws IOException {
         members.add(new ProcessBuilder(home.command(member))
-                .directory(home.folder().toFile())
+                .directory(home.directory().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(
                         ProcessBuilder.Redirect.appendTo(home.log(member).toFile()))
@@ -84,8 +84,8 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /** Returns a reader for the combined resource usage of all members. */
-    public ProcessAccount account() {
-        return new ProcessAccount(members.stream().map(Process::pid).toList(), true);
+    public ProcessUsage account() {
+        return new ProcessUsage(members.stream().map(Process::pid).toList(), true);
     }
 
     /** Sends SIGTERM to the members, and kills them if they do not exit in time. */

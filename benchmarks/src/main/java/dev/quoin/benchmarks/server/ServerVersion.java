@@ -13,8 +13,8 @@ public final class ServerVersion {
         Process process = new ProcessBuilder(spec.executable().toString(), "--version")
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        String versions = said.lines()
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String versions = output.lines()
                 .filter(line -> line.contains("Version:") && !line.startsWith("Go "))
                 .collect(Collectors.joining(", "));
         return versions.isEmpty() ? "says no version" : versions;

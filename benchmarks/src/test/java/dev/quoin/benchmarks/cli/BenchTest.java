@@ -15,7 +15,7 @@ import picocli.CommandLine;
 
 class BenchTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -72,22 +72,22 @@ class BenchTest {
 
     @Test
     void reportsServerExit() {
-        assertThat(run("--compare", "broken=/bin/false", "--work-dir", folder.toString()))
+        assertThat(run("--compare", "broken=/bin/false", "--work-dir", directory.toString()))
                 .isEqualTo(1);
         assertThat(err.toString()).contains("bench: broken exited with code 1");
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
     void rejectsFileThatIsNotAReport() throws IOException {
-        Path other = Files.writeString(folder.resolve("other.json"), "{}");
+        Path other = Files.writeString(directory.resolve("other.json"), "{}");
         assertThat(run("render", other.toString())).isEqualTo(1);
         assertThat(err.toString().strip()).isEqualTo("bench: " + other + ": not a report of format 1");
     }
 
     @Test
     void rejectsMissingReportFile() {
-        assertThat(run("render", folder.resolve("none.json").toString())).isEqualTo(1);
-        assertThat(err.toString().strip()).isEqualTo("bench: " + folder.resolve("none.json") + ": no such file");
+        assertThat(run("render", directory.resolve("none.json").toString())).isEqualTo(1);
+        assertThat(err.toString().strip()).isEqualTo("bench: " + directory.resolve("none.json") + ": no such file");
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine;
 /** Runs small end-to-end comparisons of etcd with itself. Requires etcd in the directory {@code QUOIN_PEER_BIN}. */
 class CompareEtcdTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -26,8 +26,8 @@ class CompareEtcdTest {
     private Report run(String arguments) throws IOException {
         String peers = System.getenv("QUOIN_PEER_BIN");
         assumeThat(peers).as("QUOIN_PEER_BIN").isNotNull();
-        Path data = Files.createDirectory(folder.resolve("data"));
-        Path json = folder.resolve("report.json");
+        Path data = Files.createDirectory(directory.resolve("data"));
+        Path json = directory.resolve("report.json");
         CommandLine command = Bench.commandLine();
         command.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
         int code = command.execute(

@@ -25,7 +25,7 @@ class GrpcConnectionTest {
         peers.forEach(GrpcPeer::close);
     }
 
-    private GrpcPeer peer(Http2Settings settings, GrpcPeer.Answer answer) {
+    private GrpcPeer peer(Http2Settings settings, GrpcPeer.Responder answer) {
         GrpcPeer peer = new GrpcPeer(settings, answer);
         peers.add(peer);
         return peer;
@@ -125,7 +125,7 @@ class GrpcConnectionTest {
         start(connection, List.of(call));
         connection.executor().execute(() -> {
             call.goesOn = false;
-            connection.askMore(call);
+            connection.sendMore(call);
             connection.flush();
         });
         assertThat(await(call)).isEqualTo(GrpcStatus.OK);

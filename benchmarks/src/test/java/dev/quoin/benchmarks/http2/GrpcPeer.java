@@ -34,7 +34,7 @@ final class GrpcPeer implements AutoCloseable {
 
     /** Responds to a request. */
     @FunctionalInterface
-    interface Answer {
+    interface Responder {
         void to(Request request, ChannelHandlerContext stream);
     }
 
@@ -42,7 +42,7 @@ final class GrpcPeer implements AutoCloseable {
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Channel listener;
 
-    GrpcPeer(Http2Settings settings, Answer answer) {
+    GrpcPeer(Http2Settings settings, Responder answer) {
         listener = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
@@ -92,11 +92,11 @@ final class GrpcPeer implements AutoCloseable {
     }
 
     private final class Exchange extends ChannelInboundHandlerAdapter {
-        private final Answer answer;
+        private final Responder answer;
         private final ByteBuf body = Unpooled.buffer();
         private Http2Headers headers = new DefaultHttp2Headers();
 
-        Exchange(Answer answer) {
+        Exchange(Responder answer) {
             this.answer = answer;
         }
 

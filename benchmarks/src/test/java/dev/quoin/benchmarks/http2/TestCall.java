@@ -11,7 +11,7 @@ final class TestCall extends GrpcCall {
     private long bytes;
 
     TestCall(EtcdMethods method, int messageBytes) {
-        ask(
+        setRequest(
                 method,
                 ByteBuffer.allocate(PREFIX_BYTES + messageBytes)
                         .put((byte) 0)
@@ -29,7 +29,7 @@ final class TestCall extends GrpcCall {
     }
 
     @Override
-    protected void answered(GrpcStatus status) {
+    protected void onComplete(GrpcStatus status) {
         bytes = received();
         done.complete(status);
     }

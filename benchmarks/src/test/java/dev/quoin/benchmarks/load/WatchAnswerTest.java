@@ -15,22 +15,22 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class WatchAnswerTest implements WatchAnswer.Listener {
-    private final List<String> heard = new ArrayList<>();
+class WatchAnswerTest implements WatchResponseParser.Listener {
+    private final List<String> received = new ArrayList<>();
 
     @Override
     public void created() {
-        heard.add("created");
+        received.add("created");
     }
 
     @Override
     public void canceled() {
-        heard.add("canceled");
+        received.add("canceled");
     }
 
     @Override
     public void event(ByteBuf in, int valueAt, int length) {
-        heard.add(in.toString(valueAt, length, StandardCharsets.UTF_8));
+        received.add(in.toString(valueAt, length, StandardCharsets.UTF_8));
     }
 
     private static Event event(String value) {
@@ -55,10 +55,10 @@ class WatchAnswerTest implements WatchAnswer.Listener {
                 answer.setCreated(false).build(),
                 answer.addEvents(event("one")).addEvents(event("two")).build(),
                 answer.clearEvents().setCanceled(true).setCancelReason("over").build()));
-        AnswerMessages messages = new AnswerMessages((in, end) -> WatchAnswer.read(in, end, this));
+        ResponseMessages messages = new ResponseMessages((in, end) -> WatchResponseParser.read(in, end, this));
         for (int from = 0; from < bytes.length; from += frame) {
             messages.read(Unpooled.wrappedBuffer(bytes, from, Math.min(frame, bytes.length - from)));
         }
-        assertThat(heard).containsExactly("created", "one", "two", "canceled");
+        assertThat(received).containsExactly("created", "one", "two", "canceled");
     }
 }

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class ProcessAccountTest {
     private static final long LARGE = 200 << 20;
 
-    private final ProcessAccount self =
-            new ProcessAccount(ProcessHandle.current().pid(), false);
+    private final ProcessUsage self =
+            new ProcessUsage(ProcessHandle.current().pid(), false);
 
     @Test
     void reportsCpuTimeOfThisProcess() throws IOException {
@@ -56,9 +56,9 @@ class ProcessAccountTest {
         try {
             long mine = self.memory().resident();
             long both =
-                    new ProcessAccount(ProcessHandle.current().pid()).memory().resident();
+                    new ProcessUsage(ProcessHandle.current().pid()).memory().resident();
             assertThat(both).isNotEqualTo(mine);
-            assertThat(new ProcessAccount(child.pid()).cpuNanosByThread()).containsOnlyKeys("cat");
+            assertThat(new ProcessUsage(child.pid()).cpuNanosByThread()).containsOnlyKeys("cat");
         } finally {
             child.destroy();
         }

@@ -10,16 +10,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ServerHomeTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     /** Servers have a different working directory than the benchmark. */
     @Test
     void passesAbsoluteDirectoryToServers() throws IOException {
-        Path relative = Path.of("").toAbsolutePath().relativize(folder.toAbsolutePath());
+        Path relative = Path.of("").toAbsolutePath().relativize(directory.toAbsolutePath());
         ServerSpec spec = new ServerSpec("any", Path.of("/bin/cat"), List.of(), false);
         try (ServerHome home = new ServerHome(spec, relative, 1)) {
-            assertThat(home.folder()).isAbsolute().exists();
-            assertThat(home.command(0)).anyMatch(word -> word.startsWith("--data-dir=" + home.folder()));
+            assertThat(home.directory()).isAbsolute().exists();
+            assertThat(home.command(0)).anyMatch(word -> word.startsWith("--data-dir=" + home.directory()));
         }
     }
 }

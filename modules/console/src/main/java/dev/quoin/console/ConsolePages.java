@@ -40,7 +40,7 @@ final class ConsolePages implements Pages {
             return ConsolePages::front;
         }
         if (path.equals(ROOT)) {
-            return (request, answer) -> answer.accept(Page.of(307, "text/plain", Map.of("Location", "console/"), ""));
+            return (request, response) -> response.accept(Page.of(307, "text/plain", Map.of("Location", "console/"), ""));
         }
         if (!path.startsWith(FOLDER)) {
             return null;
@@ -67,8 +67,8 @@ final class ConsolePages implements Pages {
     }
 
     /** Serves a link to the console, for users who know only the member's address. */
-    private static void front(PageRequest request, Consumer<Page> answer) {
-        answer.accept(
+    private static void front(PageRequest request, Consumer<Page> response) {
+        response.accept(
                 request.method().equals("GET") || request.method().equals("HEAD")
                         ? Page.of(
                                 200,
@@ -80,9 +80,9 @@ final class ConsolePages implements Pages {
     }
 
     /** Responds with the browser's authentication method and user name, from its certificate or a provider's token. */
-    private static void who(PageRequest request, Consumer<Page> answer) {
+    private static void who(PageRequest request, Consumer<Page> response) {
         var identity = request.client().identity().get();
         String name = URLEncoder.encode(identity.name(), StandardCharsets.UTF_8).replace("+", "%20");
-        answer.accept(Page.of(200, "text/plain; charset=utf-8", Guard.DATA, identity.method() + " " + name));
+        response.accept(Page.of(200, "text/plain; charset=utf-8", Guard.DATA, identity.method() + " " + name));
     }
 }

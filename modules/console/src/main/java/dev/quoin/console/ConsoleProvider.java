@@ -39,13 +39,13 @@ public final class ConsoleProvider implements PagesProvider {
         if (config.isGiven(CONSOLE) && !config.flag(CONSOLE)) {
             return Pages.NONE;
         }
-        String places = context.listenUrls().stream()
+        String urls = context.listenUrls().stream()
                 .filter(url -> String.valueOf(url.getScheme()).startsWith("http"))
                 .map(URI::toString)
                 .map(url -> url.endsWith("/") ? url + "console/" : url + "/console/")
                 .collect(Collectors.joining(", "));
-        if (!places.isEmpty()) {
-            LOG.log(Level.INFO, "the console is at " + places);
+        if (!urls.isEmpty()) {
+            LOG.log(Level.INFO, "the console is at " + urls);
         }
         return new ConsolePages(context);
     }

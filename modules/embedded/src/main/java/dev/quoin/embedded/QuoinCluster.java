@@ -90,7 +90,7 @@ public final class QuoinCluster implements AutoCloseable {
 
         /** Creates the cluster without starting it. */
         public QuoinCluster build() {
-            DataFolder folder = DataFolder.of(dataFolder);
+            DataRoot folder = DataRoot.of(dataFolder);
             List<Integer> ports = new ArrayList<>();
             for (int i = 0; i < members; i++) {
                 ports.add(Ports.of(i < clientPorts.size() ? clientPorts.get(i) : 0));

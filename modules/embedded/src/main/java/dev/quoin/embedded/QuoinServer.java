@@ -67,7 +67,7 @@ public final class QuoinServer implements AutoCloseable {
 
         /** Creates the node without starting it. */
         public QuoinServer build() {
-            DataFolder folder = DataFolder.of(dataFolder);
+            DataRoot folder = DataRoot.of(dataFolder);
             int port = Ports.of(clientPort);
             return new QuoinServer(MemberPlan.alone(this, "quoin", port, folder.path()), () -> {
                 Ports.release(Set.of(port));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OtherEngineTest {
     private static final String[] ON_LOG = {"--consensus=shared-log", "--log=memory-log", "--memory-log-name=moved"};
 
-    private final Asking client = new Asking();
+    private final JsonTestClient client = new JsonTestClient();
 
     @TempDir
     Path folder;
@@ -42,7 +42,7 @@ class OtherEngineTest {
                 .start()) {
             int before = Integer.parseInt(value) - 1;
             assertThat(client.get(server.clientUrl(), "k")).isEqualTo(before == 0 ? "" : "" + before);
-            String put = "{\"key\":\"" + Asking.base64("k") + "\",\"value\":\"" + Asking.base64(value) + "\"}";
+            String put = "{\"key\":\"" + JsonTestClient.base64("k") + "\",\"value\":\"" + JsonTestClient.base64(value) + "\"}";
             assertThat(client.post(server.clientUrl(), "/v3/kv/put", put).body())
                     .contains("\"revision\":\"" + (before + 2) + "\"");
         }

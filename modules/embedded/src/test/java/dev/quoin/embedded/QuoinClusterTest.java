@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests embedded clusters and fault injection. The timeout only guards against hangs. */
 @Timeout(300)
 class QuoinClusterTest {
-    private final Asking client = new Asking();
+    private final JsonTestClient client = new JsonTestClient();
 
     @Test
     void mixedBackendsStayConsistentAfterLeaderLossAndRestart() throws Exception {
@@ -57,7 +57,7 @@ class QuoinClusterTest {
             CompletableFuture<HttpResponse<String>> answer = client.begin(server.clientUrl(), "k");
             assertThat(answer).failsWithin(Duration.ofMillis(300));
             server.resume();
-            assertThat(answer.join().body()).contains(Asking.base64("v"));
+            assertThat(answer.join().body()).contains(JsonTestClient.base64("v"));
         }
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests a standalone embedded node. The timeout only guards against hangs. */
 @Timeout(300)
 class QuoinServerTest {
-    private final Asking client = new Asking();
+    private final JsonTestClient client = new JsonTestClient();
 
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
@@ -87,7 +87,7 @@ class QuoinServerTest {
             String login = "{\"name\":\"alice\",\"password\":\"secret\"}";
             String answer = client.post(url, "/v3/auth/authenticate", login).body();
             String token = answer.replaceAll("(?s).*\"token\":\\s*\"([^\"]+)\".*", "$1");
-            String put = "{\"key\":\"" + Asking.base64("k") + "\"}";
+            String put = "{\"key\":\"" + JsonTestClient.base64("k") + "\"}";
             assertThat(client.post(url, "/v3/kv/put", put, "Authorization", token)
                             .statusCode())
                     .isEqualTo(200);
@@ -104,7 +104,7 @@ class QuoinServerTest {
         QuoinTls tls = new QuoinTls(folder.resolve("node.crt"), folder.resolve("node.key"), trusted);
         try (QuoinServer server = QuoinServer.builder().tls(tls).start()) {
             assertThat(server.clientUrl()).hasScheme("https");
-            Asking trusting = new Asking(HttpClient.newBuilder()
+            JsonTestClient trusting = new JsonTestClient(HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
                     .sslContext(trust(authority))
                     .build());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests complete nodes on an external shared log. The timeout only guards against hangs. */
 @Timeout(300)
 class SharedLogClusterTest {
-    private final Asking client = new Asking();
+    private final JsonTestClient client = new JsonTestClient();
 
     private static QuoinCluster.Builder onLog(String name) {
         return QuoinCluster.builder()

@@ -31,7 +31,7 @@ class RoundTripTest {
     @ParameterizedTest
     @MethodSource("everyMessage")
     void fullMessageRoundTrips(Message prototype) throws InvalidProtocolBufferException {
-        Message written = Filled.like(prototype, 3);
+        Message written = PopulatedMessages.like(prototype, 3);
 
         Message read = prototype.getParserForType().parseFrom(written.toByteString());
 
@@ -43,7 +43,7 @@ class RoundTripTest {
     @MethodSource("everyField")
     void singleFieldRoundTrips(FieldDescriptor field) throws InvalidProtocolBufferException {
         Message prototype = Schema.prototype(field.getContainingType());
-        Message written = Filled.with(prototype, field);
+        Message written = PopulatedMessages.with(prototype, field);
 
         Message read = prototype.getParserForType().parseFrom(written.toByteString());
 

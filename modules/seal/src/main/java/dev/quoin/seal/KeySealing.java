@@ -78,19 +78,19 @@ public final class KeySealing implements Sealing {
         }
 
         @Override
-        public byte[] seal(long place, byte[] plain) {
-            return cipher.seal(context(place), plain);
+        public byte[] seal(long position, byte[] plain) {
+            return cipher.seal(context(position), plain);
         }
 
         @Override
-        public byte @Nullable [] open(long place, byte[] sealed) {
-            return cipher.open(context(place), sealed);
+        public byte @Nullable [] open(long position, byte[] sealed) {
+            return cipher.open(context(position), sealed);
         }
 
-        private static byte[] context(long place) {
+        private static byte[] context(long position) {
             byte[] context = new byte[Long.BYTES];
             for (int i = 0; i < context.length; i++) {
-                context[i] = (byte) (place >>> (8 * i));
+                context[i] = (byte) (position >>> (8 * i));
             }
             return context;
         }

@@ -16,7 +16,7 @@ public final class KeySource {
     /** Larger input cannot be a key file. */
     private static final int MAX_BYTES = 64 << 10;
 
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private KeySource() {}
 
@@ -52,13 +52,13 @@ public final class KeySource {
             process.getOutputStream().close();
             CompletableFuture<String> errors = read(process.getErrorStream());
             CompletableFuture<String> printed = read(process.getInputStream());
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new ConfigException(name + " did not exit within " + PATIENCE_SECONDS + " seconds");
+                throw new ConfigException(name + " did not exit within " + TIMEOUT_SECONDS + " seconds");
             }
             if (process.exitValue() != 0) {
-                String said = errors.join().lines().findFirst().orElse("no error output");
-                throw new ConfigException(name + " exited with code " + process.exitValue() + ": " + said);
+                String errorOutput = errors.join().lines().findFirst().orElse("no error output");
+                throw new ConfigException(name + " exited with code " + process.exitValue() + ": " + errorOutput);
             }
             return MasterKeys.parse("the output of " + name, printed.join());
         } catch (IOException e) {
@@ -80,7 +80,7 @@ public final class KeySource {
                         return "";
                     }
                 })
-                .completeOnTimeout("", PATIENCE_SECONDS + 1, TimeUnit.SECONDS);
+                .completeOnTimeout("", TIMEOUT_SECONDS + 1, TimeUnit.SECONDS);
     }
 
     private static String text(byte[] bytes) {

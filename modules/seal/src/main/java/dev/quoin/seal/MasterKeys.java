@@ -50,23 +50,23 @@ public final class MasterKeys {
         return new MasterKeys(List.copyOf(keys));
     }
 
-    private static MasterKey key(String place, String line, List<MasterKey> before) {
+    private static MasterKey key(String location, String line, List<MasterKey> before) {
         String[] words = line.split("\\s+");
         if (words.length != 2 || !ID.matcher(words[0]).matches()) {
-            throw new ConfigException(place + "expected an id and a key: ID BASE64");
+            throw new ConfigException(location + "expected an id and a key: ID BASE64");
         }
         if (before.stream().anyMatch(known -> known.id.equals(words[0]))) {
-            throw new ConfigException(place + "key " + words[0] + " is listed twice");
+            throw new ConfigException(location + "key " + words[0] + " is listed twice");
         }
         byte[] bytes;
         try {
             bytes = Base64.getDecoder().decode(words[1]);
         } catch (IllegalArgumentException e) {
-            throw new ConfigException(place + "key " + words[0] + " is not in base64");
+            throw new ConfigException(location + "key " + words[0] + " is not in base64");
         }
         if (bytes.length != KEY_BYTES) {
             throw new ConfigException(
-                    place + "key " + words[0] + " has " + bytes.length + " bytes, expected " + KEY_BYTES);
+                    location + "key " + words[0] + " has " + bytes.length + " bytes, expected " + KEY_BYTES);
         }
         return new MasterKey(words[0], new SecretKeySpec(bytes, "AES"));
     }

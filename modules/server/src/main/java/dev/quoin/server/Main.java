@@ -14,7 +14,7 @@ import dev.quoin.server.node.LibraryPreload;
 import dev.quoin.server.node.NodeProcess;
 import dev.quoin.server.node.StartSettings;
 import dev.quoin.server.plugin.PluginCatalog;
-import dev.quoin.server.plugin.PluginFolders;
+import dev.quoin.server.plugin.PluginDirectories;
 import dev.quoin.server.plugin.PluginsCommand;
 import dev.quoin.server.utl.Utl;
 import java.io.FileDescriptor;
@@ -72,10 +72,10 @@ public final class Main {
     /** Runs the named subcommand. Returns false if there is no such subcommand. */
     private static boolean command(String name, List<String> arguments, PluginCatalog plugins, Path home) {
         switch (name) {
-            case "plugins" -> PluginsCommand.run(PluginFolders.withoutFlag(arguments), plugins, home, out());
+            case "plugins" -> PluginsCommand.run(PluginDirectories.withoutFlag(arguments), plugins, home, out());
             case "config" -> ConfigCommand.run(arguments, System.getenv(), plugins, out());
-            case "assemble" -> Assembly.run(PluginFolders.withoutFlag(arguments), home, plugins, out());
-            case "utl" -> Utl.run(PluginFolders.withoutFlag(arguments), plugins, out());
+            case "assemble" -> Assembly.run(PluginDirectories.withoutFlag(arguments), home, plugins, out());
+            case "utl" -> Utl.run(PluginDirectories.withoutFlag(arguments), plugins, out());
             default -> {
                 return false;
             }

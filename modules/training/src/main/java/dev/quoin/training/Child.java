@@ -14,9 +14,9 @@ record Child(String name, Process process, Path log) {
     }
 
     /** Waits for a condition. Fails if the process exits or the wait times out. */
-    void await(String deed, Patience.Condition condition) throws IOException {
-        if (!Patience.await(Patience.LIMIT, () -> !process.isAlive() || condition.holds()) || !process.isAlive()) {
-            throw failure("did not " + deed);
+    void await(String action, PollingWait.Condition condition) throws IOException {
+        if (!PollingWait.await(PollingWait.LIMIT, () -> !process.isAlive() || condition.holds()) || !process.isAlive()) {
+            throw failure("did not " + action);
         }
     }
 
@@ -35,7 +35,7 @@ record Child(String name, Process process, Path log) {
     }
 
     private void awaitExit(int expected) throws IOException {
-        if (!Patience.await(Patience.LIMIT, () -> !process.isAlive())) {
+        if (!PollingWait.await(PollingWait.LIMIT, () -> !process.isAlive())) {
             throw failure("did not exit");
         }
         if (process.exitValue() != expected) {

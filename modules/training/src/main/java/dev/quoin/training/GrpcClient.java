@@ -55,7 +55,7 @@ final class GrpcClient implements AutoCloseable {
                         channel.pipeline()
                                 .addLast(Http2FrameCodecBuilder.forClient().build())
                                 .addLast(new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()))
-                                .addLast(new GrpcAnswer.Silence());
+                                .addLast(new GrpcResponseHandler.CloseOnError());
                     }
                 })
                 .connect(Member.HOST, member.port());
@@ -76,7 +76,7 @@ final class GrpcClient implements AutoCloseable {
     /** Returns the response, or empty if the call is rejected. A stream is canceled after its first response. */
     Optional<ByteString> attempt(EtcdMethods method, Message request) throws IOException {
         boolean unary = method.kind() == MethodKind.UNARY;
-        GrpcAnswer answer = new GrpcAnswer(unary);
+        GrpcResponseHandler response = new GrpcResponseHandler(unary);
         Http2Headers headers = new DefaultHttp2Headers()
                 .method("POST")
                 .scheme("http")
@@ -91,15 +91,15 @@ final class GrpcClient implements AutoCloseable {
                 .writeInt(request.getSerializedSize())
                 .writeBytes(request.toByteArray());
         Channel stream = await(
-                new Http2StreamChannelBootstrap(connection).handler(answer).open());
+                new Http2StreamChannelBootstrap(connection).handler(response).open());
         var _ = stream.write(new DefaultHttp2HeadersFrame(headers));
         var _ = stream.writeAndFlush(new DefaultHttp2DataFrame(message, unary));
-        return await(answer.message());
+        return await(response.message());
     }
 
     private <T> T await(Future<T> step) throws IOException {
         try {
-            return step.get(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS);
+            return step.get(PollingWait.LIMIT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | InterruptedException e) {
             throw new IOException(member.child().output() + "make-cache: a call over gRPC failed: " + e, e);
         }

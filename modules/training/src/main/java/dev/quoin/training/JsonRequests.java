@@ -27,7 +27,7 @@ final class JsonRequests {
 
     private static int post(URI uri, String body) throws IOException {
         HttpURLConnection call = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-        call.setReadTimeout((int) Patience.LIMIT.toMillis());
+        call.setReadTimeout((int) PollingWait.LIMIT.toMillis());
         call.setDoOutput(true);
         call.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
         int status = call.getResponseCode();
@@ -35,8 +35,8 @@ final class JsonRequests {
             call.disconnect();
             return status;
         }
-        try (InputStream answer = call.getInputStream()) {
-            answer.readAllBytes();
+        try (InputStream response = call.getInputStream()) {
+            response.readAllBytes();
         }
         return status;
     }

@@ -30,7 +30,7 @@ record Roles(List<Member> members) {
                 () -> status(next).getLeader() == id);
     }
 
-    void leaveAlone(Member last) throws IOException {
+    void removeAllExcept(Member last) throws IOException {
         for (Member other : members) {
             if (!other.equals(last)) {
                 long id = id(other);
@@ -41,7 +41,7 @@ record Roles(List<Member> members) {
         }
     }
 
-    private static void change(List<Member> asked, EtcdMethods method, Message request, Patience.Condition done)
+    private static void change(List<Member> asked, EtcdMethods method, Message request, PollingWait.Condition done)
             throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             for (Member member : asked) {
@@ -49,7 +49,7 @@ record Roles(List<Member> members) {
                     client.attempt(method, request);
                 }
             }
-            if (Patience.await(Duration.ofMillis(250), done)) {
+            if (PollingWait.await(Duration.ofMillis(250), done)) {
                 return;
             }
         }

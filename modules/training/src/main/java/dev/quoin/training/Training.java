@@ -23,7 +23,7 @@ record Training(Workspace work, List<String> flags, String transports) {
     private static final Duration QUIET = Duration.ofSeconds(8);
 
     void run(boolean peers) throws IOException {
-        Founding founding = new Founding(work, flags);
+        ClusterBootstrap founding = new ClusterBootstrap(work, flags);
         List<Member> members = peers ? founding.three() : founding.one();
         Member recorded = members.getFirst();
         // The training client's HTTP/2 library is in that directory.
@@ -35,7 +35,7 @@ record Training(Workspace work, List<String> flags, String transports) {
         }
         long quietSince = System.nanoTime();
         cacheQuoinctl(recorded);
-        Patience.await(
+        PollingWait.await(
                 QUIET.minusNanos(System.nanoTime() - quietSince),
                 () -> recorded.child().output().contains("System.gc()"));
         recorded.child().stop();
@@ -64,18 +64,18 @@ record Training(Workspace work, List<String> flags, String transports) {
         roles.makeLeader(other);
         GrpcRequests.ask(recorded, ROUNDS);
         roles.makeLeader(recorded);
-        roles.leaveAlone(recorded);
+        roles.removeAllExcept(recorded);
     }
 
     private void cacheQuoinctl(Member node) {
-        boolean answers = transports.contains("grpc");
+        boolean responds = transports.contains("grpc");
         // Failed calls load fewer classes, so keep an existing cache that was made with successful calls.
-        if (!work.has("lib/ctl") || (!answers && work.has("plugins/grpc") && work.has("lib/aot/quoinctl.aot"))) {
+        if (!work.has("lib/ctl") || (!responds && work.has("plugins/grpc") && work.has("lib/aot/quoinctl.aot"))) {
             return;
         }
         // Explicit endpoints also stop quoinctl from using a stored context.
         List<String> arguments = List.of(
-                "--endpoints=" + Member.HOST + ":" + node.port(), "--command-timeout=" + (answers ? "60s" : "200ms"));
+                "--endpoints=" + Member.HOST + ":" + node.port(), "--command-timeout=" + (responds ? "60s" : "200ms"));
         try {
             work.start("quoinctl", arguments, Workspace.RECORD).awaitSuccess();
             work.start("quoinctl", List.of(), Workspace.CREATE).awaitSuccess();

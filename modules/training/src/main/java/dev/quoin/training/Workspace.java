@@ -24,13 +24,13 @@ final class Workspace implements AutoCloseable {
             Pattern.compile("(ETCD|QUOIN)_(BACKEND|CONSENSUS|LOG|(PEER_)?TRANSPORT|AUTH|PLUGIN_DIR|MEMORY|JAVA_OPTS)");
 
     private final Path home;
-    private final Path folder;
+    private final Path dir;
     private final List<Child> children = new ArrayList<>();
     private boolean closed;
 
     Workspace(Path home) throws IOException {
         this.home = home;
-        this.folder = Files.createTempDirectory("quoin-training");
+        this.dir = Files.createTempDirectory("quoin-training");
     }
 
     /** Returns true if the distribution contains the given file or directory. */
@@ -40,7 +40,7 @@ final class Workspace implements AutoCloseable {
 
     /** Returns a unique path for a directory, without creating it. */
     Path newFolder() {
-        return folder.resolve(UUID.randomUUID().toString());
+        return dir.resolve(UUID.randomUUID().toString());
     }
 
     /** Starts a script from the distribution's {@code bin} directory. */
@@ -48,7 +48,7 @@ final class Workspace implements AutoCloseable {
         if (closed) {
             throw new IOException("the training has ended");
         }
-        Path log = folder.resolve(children.size() + ".log");
+        Path log = dir.resolve(children.size() + ".log");
         ProcessBuilder command =
                 new ProcessBuilder(home.resolve("bin").resolve(script).toString());
         command.command().addAll(arguments);
@@ -81,7 +81,7 @@ final class Workspace implements AutoCloseable {
     public synchronized void close() throws IOException {
         closed = true;
         killAll();
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(dir)) {
             for (Path file : files.toList().reversed()) {
                 Files.delete(file);
             }

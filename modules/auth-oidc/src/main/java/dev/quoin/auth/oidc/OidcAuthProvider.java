@@ -16,7 +16,7 @@ import java.time.Duration;
 
 /** Provides authentication with OpenID Connect tokens. It does not affect the TLS configuration of listeners. */
 public final class OidcAuthProvider implements AuthProvider {
-    private static final Duration LEAST_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
     public OidcAuthProvider() {}
 
@@ -50,7 +50,7 @@ public final class OidcAuthProvider implements AuthProvider {
         TokenRules rules =
                 new TokenRules(given(config, "issuer"), given(config, "audience"), given(config, "username-claim"));
         Duration interval = config.duration("keys-interval");
-        if (interval.compareTo(LEAST_INTERVAL) < 0) {
+        if (interval.compareTo(MIN_INTERVAL) < 0) {
             throw new ConfigException("--oidc-keys-interval must be at least 1s");
         }
         try {

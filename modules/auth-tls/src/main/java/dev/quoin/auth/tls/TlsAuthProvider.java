@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /** Provides certificate authentication, configured with etcd's flags. */
 public final class TlsAuthProvider implements AuthProvider {
     private static final Logger LOG = LoggerFactory.getLogger(TlsAuthProvider.class);
-    private static final Duration LEAST_INTERVAL = Duration.ofMillis(10);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(10);
 
     public TlsAuthProvider() {}
 
@@ -51,14 +51,14 @@ public final class TlsAuthProvider implements AuthProvider {
         peers.check();
         TlsRules rules = GoNames.rules(config);
         Duration interval = config.duration("reload-interval");
-        if (interval.compareTo(LEAST_INTERVAL) < 0) {
+        if (interval.compareTo(MIN_INTERVAL) < 0) {
             throw new ConfigException("--tls-reload-interval must be at least 10ms");
         }
         try {
             MaterialSource forClients =
-                    source("client", made(clients, "auto-tls", context.clientUrls(), config, context), rules, context);
+                    source("client", withAutoTls(clients, "auto-tls", context.clientUrls(), config, context), rules, context);
             MaterialSource forPeers =
-                    source("peer", made(peers, "peer-auto-tls", context.peerUrls(), config, context), rules, context);
+                    source("peer", withAutoTls(peers, "peer-auto-tls", context.peerUrls(), config, context), rules, context);
             return new TlsAuthenticator(forClients, forPeers, clients, peers, context.host(), interval);
         } catch (BadFileException e) {
             throw new ConfigException(e.getMessage());
@@ -71,7 +71,7 @@ public final class TlsAuthProvider implements AuthProvider {
     }
 
     /** Returns the side's configuration with a self-signed certificate if auto TLS applies. */
-    private static Side made(Side side, String flag, List<URI> urls, ConfigValues config, AuthContext context)
+    private static Side withAutoTls(Side side, String flag, List<URI> urls, ConfigValues config, AuthContext context)
             throws BadFileException {
         if (!side.auto()) {
             return side;

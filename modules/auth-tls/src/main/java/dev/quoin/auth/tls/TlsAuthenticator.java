@@ -6,7 +6,7 @@ import dev.quoin.api.auth.Identity;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.host.Host;
 import dev.quoin.auth.tls.check.CommonName;
-import dev.quoin.auth.tls.check.Origins;
+import dev.quoin.auth.tls.check.RemoteAddressCheck;
 import dev.quoin.auth.tls.config.Side;
 import dev.quoin.auth.tls.material.FileWatch;
 import dev.quoin.auth.tls.material.MaterialSource;
@@ -30,7 +30,7 @@ final class TlsAuthenticator implements Authenticator {
     private final boolean checkMetricsOrigin;
     private final boolean checkPeerOrigin;
     private final FileWatch watch;
-    private final Origins origins;
+    private final RemoteAddressCheck origins;
 
     TlsAuthenticator(
             @Nullable MaterialSource clients,
@@ -44,7 +44,7 @@ final class TlsAuthenticator implements Authenticator {
         namesUsers = clientSide.certAuth();
         checkMetricsOrigin = clientSide.checkOrigin();
         checkPeerOrigin = peerSide.checkOrigin();
-        origins = new Origins(host);
+        origins = new RemoteAddressCheck(host);
         watch = new FileWatch(
                 host, Stream.of(clients, peers).filter(Objects::nonNull).toList(), interval);
     }

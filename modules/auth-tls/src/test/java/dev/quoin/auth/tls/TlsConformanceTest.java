@@ -31,19 +31,19 @@ final class TlsConformanceTest extends AuthProviderConformance {
     }
 
     @Override
-    public Map<String, String> configuration(Path folder) throws IOException {
-        server.write(folder, "server");
-        Files.writeString(folder.resolve("ca.crt"), authority.pem());
-        Files.write(folder.resolve("revoked.crl"), revoked);
+    public Map<String, String> configuration(Path directory) throws IOException {
+        server.write(directory, "server");
+        Files.writeString(directory.resolve("ca.crt"), authority.pem());
+        Files.write(directory.resolve("revoked.crl"), revoked);
         return Map.of(
-                "cert-file", folder + "/server.crt",
-                "key-file", folder + "/server.key",
-                "trusted-ca-file", folder + "/ca.crt",
+                "cert-file", directory + "/server.crt",
+                "key-file", directory + "/server.key",
+                "trusted-ca-file", directory + "/ca.crt",
                 "client-cert-auth", "true",
-                "client-crl-file", folder + "/revoked.crl",
-                "peer-cert-file", folder + "/server.crt",
-                "peer-key-file", folder + "/server.key",
-                "peer-trusted-ca-file", folder + "/ca.crt",
+                "client-crl-file", directory + "/revoked.crl",
+                "peer-cert-file", directory + "/server.crt",
+                "peer-key-file", directory + "/server.key",
+                "peer-trusted-ca-file", directory + "/ca.crt",
                 "peer-client-cert-auth", "true");
     }
 
@@ -53,70 +53,70 @@ final class TlsConformanceTest extends AuthProviderConformance {
     }
 
     @Override
-    public Map<Credentials, String> known(Path folder) {
+    public Map<Credentials, String> known(Path directory) {
         return Map.of(shown(Listener.CLIENT, "alice"), "alice", shown(Listener.METRICS, "b\\, c"), "b, c");
     }
 
     @Override
-    public List<Credentials> strangers(Path folder) {
+    public List<Credentials> strangers(Path directory) {
         return List.of(shown(Listener.CLIENT, ""), shown(Listener.PEER, "alice"));
     }
 
     @Override
-    public Optional<FileChange> renewal(Path folder) {
+    public Optional<FileChange> renewal(Path directory) {
         return Optional.of(() ->
-                authority.certificate("renewed").hosts("127.0.0.1").issue().write(folder, "server"));
+                authority.certificate("renewed").hosts("127.0.0.1").issue().write(directory, "server"));
     }
 
     @Override
-    public List<FileChange> damages(Path folder) {
+    public List<FileChange> damages(Path directory) {
         return List.of(
-                () -> Files.writeString(folder.resolve("server.key"), ""),
+                () -> Files.writeString(directory.resolve("server.key"), ""),
                 () -> Files.writeString(
-                        folder.resolve("server.key"),
+                        directory.resolve("server.key"),
                         authority.certificate("other").issue().keyPem()),
                 () -> Files.writeString(
-                        folder.resolve("ca.crt"), authority.pem().substring(0, 100)),
-                () -> Files.delete(folder.resolve("server.crt")),
-                () -> authority.certificate("late").expired().issue().write(folder, "server"),
-                () -> Files.writeString(folder.resolve("ca.crt"), authority.pem()),
-                () -> server.write(folder, "server"),
-                () -> Files.write(folder.resolve("revoked.crl"), new byte[] {1, 2, 3}),
-                () -> Files.write(folder.resolve("revoked.crl"), revoked));
+                        directory.resolve("ca.crt"), authority.pem().substring(0, 100)),
+                () -> Files.delete(directory.resolve("server.crt")),
+                () -> authority.certificate("late").expired().issue().write(directory, "server"),
+                () -> Files.writeString(directory.resolve("ca.crt"), authority.pem()),
+                () -> server.write(directory, "server"),
+                () -> Files.write(directory.resolve("revoked.crl"), new byte[] {1, 2, 3}),
+                () -> Files.write(directory.resolve("revoked.crl"), revoked));
     }
 
     @Override
-    public Map<Map<String, String>, String> mistakes(Path folder) throws IOException {
-        Map<String, String> good = configuration(folder);
-        authority.certificate("other").issue().write(folder, "other");
-        Files.writeString(folder.resolve("old.crt"), Authority.expired("old").pem());
-        Files.writeString(folder.resolve("text"), "not a certificate\n");
+    public Map<Map<String, String>, String> mistakes(Path directory) throws IOException {
+        Map<String, String> good = configuration(directory);
+        authority.certificate("other").issue().write(directory, "other");
+        Files.writeString(directory.resolve("old.crt"), Authority.expired("old").pem());
+        Files.writeString(directory.resolve("text"), "not a certificate\n");
         Map<Map<String, String>, String> mistakes = new LinkedHashMap<>();
-        mistakes.put(with(good, "cert-file", folder + "/none.crt"), folder + "/none.crt (--cert-file): no such file");
-        mistakes.put(with(good, "cert-file", folder.toString()), folder + " (--cert-file): is a directory");
+        mistakes.put(with(good, "cert-file", directory + "/none.crt"), directory + "/none.crt (--cert-file): no such file");
+        mistakes.put(with(good, "cert-file", directory.toString()), directory + " (--cert-file): is a directory");
         mistakes.put(
-                with(good, "cert-file", folder + "/text"), folder + "/text (--cert-file): tls: failed to find any PEM");
+                with(good, "cert-file", directory + "/text"), directory + "/text (--cert-file): tls: failed to find any PEM");
         mistakes.put(
-                with(good, "cert-file", folder + "/server.key"),
+                with(good, "cert-file", directory + "/server.key"),
                 "/server.key (--cert-file): tls: failed to find \"CERTIFICATE\" PEM block");
         mistakes.put(
-                with(good, "key-file", folder + "/other.key"),
+                with(good, "key-file", directory + "/other.key"),
                 "/other.key (--key-file): tls: private key does not match public key");
-        mistakes.put(with(good, "key-file", folder + "/ca.crt"), "/ca.crt (--key-file): tls: failed to find PEM block");
+        mistakes.put(with(good, "key-file", directory + "/ca.crt"), "/ca.crt (--key-file): tls: failed to find PEM block");
         for (String kind : List.of("Ed448", "DSA")) {
-            other(kind).write(folder, kind);
-            Map<String, String> unusable = with(good, "cert-file", folder + "/" + kind + ".crt");
+            other(kind).write(directory, kind);
+            Map<String, String> unusable = with(good, "cert-file", directory + "/" + kind + ".crt");
             mistakes.put(
-                    with(unusable, "key-file", folder + "/" + kind + ".key"),
+                    with(unusable, "key-file", directory + "/" + kind + ".key"),
                     kind + ".crt (--cert-file): tls: unsupported key type: " + kind);
         }
         mistakes.put(with(good, "peer-key-file", ""), "KeyFile and CertFile must both be present");
         mistakes.put(with(good, "peer-client-key-file", "x"), "must both be present or both absent");
         mistakes.put(
-                with(good, "trusted-ca-file", folder + "/old.crt"),
+                with(good, "trusted-ca-file", directory + "/old.crt"),
                 "/old.crt (--trusted-ca-file): x509: certificate has expired");
         mistakes.put(
-                with(good, "client-crl-file", folder + "/text"),
+                with(good, "client-crl-file", directory + "/text"),
                 "/text (--client-crl-file): x509: malformed certificate revocation list");
         mistakes.put(
                 with(good, "cipher-suites", "TLS_RSA_WITH_AES_128_GCM_SHA256,ROT13"),

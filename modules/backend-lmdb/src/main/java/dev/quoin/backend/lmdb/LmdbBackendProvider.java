@@ -10,7 +10,7 @@ import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.Table;
 import dev.quoin.backend.lmdb.lib.Lmdb;
 import dev.quoin.backend.lmdb.lib.NativeLibrary;
-import dev.quoin.backend.lmdb.page.NoAddressesException;
+import dev.quoin.backend.lmdb.page.AddressSpaceException;
 import dev.quoin.backend.support.layered.LayeredBackend;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -59,7 +59,7 @@ public final class LmdbBackendProvider implements StorageBackendProvider {
         while (true) {
             try {
                 return LmdbStore.open(lmdb, tried, directory, tables);
-            } catch (NoAddressesException e) {
+            } catch (AddressSpaceException e) {
                 if (!tried.canBeSmaller()) {
                     throw new StorageException(StorageException.Kind.IO, String.valueOf(e.getMessage()), e);
                 }

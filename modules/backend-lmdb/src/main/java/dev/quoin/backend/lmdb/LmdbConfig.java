@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 record LmdbConfig(long maxSize, long memtableSize, int readers, Optional<String> nativeLibraryDir) {
     private static final Logger LOG = System.getLogger(LmdbConfig.class.getName());
-    private static final long LEAST_MAP = 64L << 20;
+    private static final long MIN_MAP_SIZE = 64L << 20;
     private static final long LEFT_TO_PROCESS = 1L << 30;
 
     static final ConfigSpec SPEC = ConfigSpec.builder()
@@ -57,7 +57,7 @@ record LmdbConfig(long maxSize, long memtableSize, int readers, Optional<String>
      */
     LmdbConfig fitting() {
         long size = maxSize;
-        while (size > LEAST_MAP && !FileMap.fits(2 * size + LEFT_TO_PROCESS)) {
+        while (size > MIN_MAP_SIZE && !FileMap.fits(2 * size + LEFT_TO_PROCESS)) {
             size /= 2;
         }
         return size == maxSize ? this : withMaxSize(size);
@@ -65,7 +65,7 @@ record LmdbConfig(long maxSize, long memtableSize, int readers, Optional<String>
 
     /** Returns false if the map already has the minimum usable size. */
     boolean canBeSmaller() {
-        return maxSize > LEAST_MAP;
+        return maxSize > MIN_MAP_SIZE;
     }
 
     /** Returns a copy with half the maximum size. */

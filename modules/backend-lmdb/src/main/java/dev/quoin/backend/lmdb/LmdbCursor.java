@@ -40,47 +40,47 @@ final class LmdbCursor implements Cursor {
 
     @Override
     public boolean first() {
-        return from == null ? standBefore(to, enter(tree.first(), false)) : seek(from);
+        return from == null ? checkUpperBound(to, enter(tree.first(), false)) : seek(from);
     }
 
     @Override
     public boolean last() {
-        return to == null ? standFrom(from, enter(tree.last(), true)) : seekBefore(to);
+        return to == null ? checkLowerBound(from, enter(tree.last(), true)) : seekBefore(to);
     }
 
     @Override
     public boolean seek(byte[] target) {
         byte[] key = Bytes.atLeast(target, from);
         if (!LongKeys.isLong(key)) {
-            return standBefore(to, enter(tree.seek(key), false));
+            return checkUpperBound(to, enter(tree.seek(key), false));
         }
         boolean on = enter(tree.seek(LongKeys.bucket(key)), false);
         while (on && !bucket.isEmpty() && Arrays.compareUnsigned(bucket.get(inBucket), key) < 0) {
             on = step(false);
         }
-        return standBefore(to, on);
+        return checkUpperBound(to, on);
     }
 
     @Override
     public boolean seekBefore(byte[] target) {
         byte[] key = Bytes.atMost(target, to);
         if (!LongKeys.isLong(key)) {
-            return standFrom(from, enter(tree.seekBefore(key), true));
+            return checkLowerBound(from, enter(tree.seekBefore(key), true));
         }
         // Seek backward from just past the key's bucket.
-        byte[] behind = LongKeys.bucket(key);
-        behind[LongKeys.DIRECT] = 1;
-        boolean on = enter(tree.seekBefore(behind), true);
+        byte[] after = LongKeys.bucket(key);
+        after[LongKeys.DIRECT] = 1;
+        boolean on = enter(tree.seekBefore(after), true);
         while (on && !bucket.isEmpty() && Arrays.compareUnsigned(bucket.get(inBucket), key) >= 0) {
             on = step(true);
         }
-        return standFrom(from, on);
+        return checkLowerBound(from, on);
     }
 
     @Override
     public boolean next() {
         check();
-        return standBefore(to, step(false));
+        return checkUpperBound(to, step(false));
     }
 
     @Override
@@ -96,7 +96,7 @@ final class LmdbCursor implements Cursor {
     @Override
     public boolean previous() {
         check();
-        return standFrom(from, step(true));
+        return checkLowerBound(from, step(true));
     }
 
     private boolean step(boolean back) {
@@ -121,13 +121,13 @@ final class LmdbCursor implements Cursor {
     }
 
     /** Checks the upper bound after a forward move, which cannot cross the lower bound. */
-    private boolean standBefore(byte @Nullable [] bound, boolean on) {
+    private boolean checkUpperBound(byte @Nullable [] bound, boolean on) {
         standing = on && (bound == null || compare(bound) > 0);
         return standing;
     }
 
     /** Checks the lower bound after a backward move, which cannot cross the upper bound. */
-    private boolean standFrom(byte @Nullable [] bound, boolean on) {
+    private boolean checkLowerBound(byte @Nullable [] bound, boolean on) {
         standing = on && (bound == null || compare(bound) <= 0);
         return standing;
     }

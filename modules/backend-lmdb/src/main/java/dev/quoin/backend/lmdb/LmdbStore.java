@@ -10,7 +10,7 @@ import dev.quoin.backend.lmdb.page.DataFile;
 import dev.quoin.backend.lmdb.page.Meta;
 import dev.quoin.backend.lmdb.page.Names;
 import dev.quoin.backend.lmdb.page.Pages;
-import dev.quoin.backend.lmdb.page.Sums;
+import dev.quoin.backend.lmdb.page.PageChecksums;
 import dev.quoin.backend.lmdb.page.Tree;
 import dev.quoin.backend.lmdb.page.TreeDiff;
 import dev.quoin.backend.support.DirectoryLock;
@@ -30,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The engine beneath the memtable. LMDB writes, with a sync on each commit, and {@link Pages} reads. */
 final class LmdbStore implements BaseStore {
-    private static final int LEAST_PAGES = 4096;
+    private static final int MIN_PAGES = 4096;
     /** Minimum number of bytes that a write adds to {@link Memtable#lastBytes}. */
-    private static final int LEAST_WRITE = 64;
+    private static final int MIN_WRITE_BYTES = 64;
 
     private final Path directory;
     private final DirectoryLock lock;
-    private final Sums sums;
+    private final PageChecksums sums;
     private final Environment environment;
     private final long maxSize;
     private final Pages pages;
@@ -52,7 +52,7 @@ final class LmdbStore implements BaseStore {
     private LmdbStore(
             Path directory,
             DirectoryLock lock,
-            Sums sums,
+            PageChecksums sums,
             Environment environment,
             @Nullable DataFile found,
             List<Table> tables,
@@ -71,7 +71,7 @@ final class LmdbStore implements BaseStore {
             sums.stamp(before.txnId(), before.crc());
         }
         grow(before);
-        sums.fillBehind(before.lastPage() + 1);
+        sums.allocateTail(before.lastPage() + 1);
         this.databases = new int[tables.size()];
         this.metaDatabase = openDatabases(before);
         this.slots = new ReadSlots(environment, config.readers());
@@ -80,10 +80,10 @@ final class LmdbStore implements BaseStore {
 
     static LmdbStore open(Lmdb lmdb, LmdbConfig config, Path directory, List<Table> tables) {
         DirectoryLock lock = DirectoryLock.acquire(directory);
-        Sums sums = null;
+        PageChecksums sums = null;
         Environment environment = null;
         try {
-            sums = Sums.open(directory);
+            sums = PageChecksums.open(directory);
             DataFile found = check(directory, sums);
             int readers = config.readers() + ReadSlots.KEPT;
             // Map some space beyond the limit, because LMDB needs new pages even for deletions.
@@ -115,7 +115,7 @@ final class LmdbStore implements BaseStore {
      * Checks that the data and checksum files either both exist or are both absent. Only a data file that was never
      * written may lack checksums.
      */
-    private static @Nullable DataFile check(Path directory, Sums sums) {
+    private static @Nullable DataFile check(Path directory, PageChecksums sums) {
         boolean present = DataFile.isPresent(directory);
         if (!present && sums.txnId() > 0) {
             throw StorageErrors.corrupt(directory.resolve(DataFile.NAME), "missing");
@@ -242,15 +242,15 @@ final class LmdbStore implements BaseStore {
 
     /** Returns an upper bound on the pages that the writes need: one copy of each changed page, plus their own size. */
     private static long pagesFor(Memtable writes, State before) {
-        return LEAST_PAGES
-                + Math.min(writes.lastBytes() / LEAST_WRITE, before.usedPages)
+        return MIN_PAGES
+                + Math.min(writes.lastBytes() / MIN_WRITE_BYTES, before.usedPages)
                 + 2 * writes.lastBytes() / Pages.SIZE;
     }
 
     @Override
     public long diskBytes() {
         try {
-            return (state.meta.lastPage() + 1) * Pages.SIZE + Files.size(directory.resolve(Sums.NAME));
+            return (state.meta.lastPage() + 1) * Pages.SIZE + Files.size(directory.resolve(PageChecksums.NAME));
         } catch (IOException e) {
             throw StorageErrors.of(directory, e);
         }
@@ -279,7 +279,7 @@ final class LmdbStore implements BaseStore {
         Path copy = target.toAbsolutePath().normalize();
         try {
             Files.createDirectory(copy);
-            for (String name : List.of(DataFile.NAME, Sums.NAME)) {
+            for (String name : List.of(DataFile.NAME, PageChecksums.NAME)) {
                 copy(directory.resolve(name), copy.resolve(name));
             }
             try (FileChannel folder = FileChannel.open(copy, StandardOpenOption.READ)) {

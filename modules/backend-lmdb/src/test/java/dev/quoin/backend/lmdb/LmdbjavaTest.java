@@ -31,7 +31,7 @@ class LmdbjavaTest implements StorageFixture {
     private static final long SEED = 20_251_129;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Override
     public StorageBackendProvider provider() {
@@ -40,7 +40,7 @@ class LmdbjavaTest implements StorageFixture {
 
     @Override
     public Path folder() {
-        return folder;
+        return directory;
     }
 
     @Test

@@ -51,7 +51,7 @@ final class MapdbStore implements BaseStore {
         try {
             Path file = directory.resolve(NAME);
             boolean known = Files.exists(directory.resolve(Marker.NAME));
-            if (known && (!Files.exists(file) || Files.size(file) < PageSpace.LEAST_BYTES)) {
+            if (known && (!Files.exists(file) || Files.size(file) < PageSpace.MIN_BYTES)) {
                 throw StorageErrors.corrupt(file, "missing or truncated");
             }
             space = new PageSpace(new PageFile(file));

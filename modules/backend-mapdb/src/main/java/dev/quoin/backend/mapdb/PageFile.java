@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
 final class PageFile implements AutoCloseable {
     static final int SIZE = 4096;
 
-    private static final long LEAST_STEP = 256 << 10;
+    private static final long MIN_GROWTH = 256 << 10;
 
     private final Path file;
     private final RandomAccessFile access;
@@ -93,7 +93,7 @@ final class PageFile implements AutoCloseable {
     }
 
     private void grow(long needed) throws IOException {
-        long step = Math.max(LEAST_STEP, Long.highestOneBit(needed) / 8);
+        long step = Math.max(MIN_GROWTH, Long.highestOneBit(needed) / 8);
         long length = (needed + step - 1) / step * step;
         access.setLength(length);
         remap(length);

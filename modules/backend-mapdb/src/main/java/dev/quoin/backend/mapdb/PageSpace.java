@@ -25,7 +25,7 @@ final class PageSpace implements AutoCloseable {
     private static final int SUPERBLOCKS = 4;
 
     /** The minimum size of an initialized file. */
-    static final long LEAST_BYTES = SUPERBLOCKS * (long) PageFile.SIZE;
+    static final long MIN_BYTES = SUPERBLOCKS * (long) PageFile.SIZE;
 
     private final PageFile file;
     private final BitSet free = new BitSet();
@@ -195,7 +195,7 @@ final class PageSpace implements AutoCloseable {
         PageTable table = change.table();
         long[] entries = java.util.Arrays.copyOf(blockEntries, table.blocks());
         int directories = (table.blocks() + PageTable.BLOCK - 1) / PageTable.BLOCK;
-        if (directories > Superblock.MOST_DIRECTORIES) {
+        if (directories > Superblock.MAX_DIRECTORIES) {
             throw new StorageException(Kind.FULL, file.file() + ": the file cannot have more pages");
         }
         long[] roots = java.util.Arrays.copyOf(before.root.directories(), directories);
@@ -295,11 +295,11 @@ final class PageSpace implements AutoCloseable {
         Superblock root = state.root;
         commit(change, root.length(), root.appliedIndex(), replaced, false);
         recycle();
-        cutOff();
+        truncateFreeTail();
         return done;
     }
 
-    private synchronized void cutOff() {
+    private synchronized void truncateFreeTail() {
         int last = free.previousClearBit((int) end - 1);
         if (last + 1 < end) {
             end = last + 1L;

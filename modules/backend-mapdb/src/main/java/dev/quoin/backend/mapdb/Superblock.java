@@ -20,7 +20,7 @@ record Superblock(long sequence, long length, long appliedIndex, long copiedPage
     private static final int HEADER = 64;
     private static final int CRC_AT = PageFile.SIZE - Integer.BYTES;
     /** Each directory covers 1 GiB. */
-    static final int MOST_DIRECTORIES = (CRC_AT - HEADER) / Long.BYTES;
+    static final int MAX_DIRECTORIES = (CRC_AT - HEADER) / Long.BYTES;
 
     ByteBuffer write() {
         ByteBuffer page = ByteBuffer.allocate(PageFile.SIZE)

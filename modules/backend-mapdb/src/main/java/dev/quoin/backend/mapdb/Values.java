@@ -12,7 +12,7 @@ import org.mapdb.Store;
 final class Values {
     private static final int LARGE = 1024;
     private static final byte INLINE = 0;
-    private static final byte APART = 1;
+    private static final byte EXTERNAL = 1;
 
     private Values() {}
 
@@ -20,7 +20,7 @@ final class Values {
         if (value.length > LARGE) {
             long record = store.put(value, Serializer.BYTE_ARRAY_NOSIZE);
             return ByteBuffer.allocate(1 + Long.BYTES)
-                    .put(APART)
+                    .put(EXTERNAL)
                     .putLong(record)
                     .array();
         }
@@ -31,21 +31,21 @@ final class Values {
         if (stored[0] == INLINE) {
             return ByteBuffer.wrap(stored, 1, stored.length - 1).slice();
         }
-        return ByteBuffer.wrap(loadApart(store, stored));
+        return ByteBuffer.wrap(loadExternal(store, stored));
     }
 
     /** Returns true if the value is in a record of its own. */
-    static boolean isApart(byte[] stored) {
-        return stored[0] == APART;
+    static boolean isExternal(byte[] stored) {
+        return stored[0] == EXTERNAL;
     }
 
-    static byte[] loadApart(Store store, byte[] stored) {
+    static byte[] loadExternal(Store store, byte[] stored) {
         return store.get(record(stored), Serializer.BYTE_ARRAY_NOSIZE);
     }
 
     /** Frees the record of a value that was replaced or removed. */
     static void free(Store store, byte @Nullable [] stored) {
-        if (stored != null && stored[0] == APART) {
+        if (stored != null && stored[0] == EXTERNAL) {
             store.delete(record(stored), Serializer.BYTE_ARRAY_NOSIZE);
         }
     }

@@ -13,7 +13,7 @@ import java.util.Map;
  * locations in the next state. It stays open across states, and only the syncing thread uses it.
  */
 final class WritableVolume extends PageVolume {
-    private final int mostDirty;
+    private final int maxDirty;
     /** True if the next commit replaces all pages, not only the changed ones. */
     private boolean replacesAll;
 
@@ -23,16 +23,16 @@ final class WritableVolume extends PageVolume {
     /** Pages of the next state that have already been written. */
     private final Map<Long, Long> written = new HashMap<>();
 
-    WritableVolume(PageSpace space, int mostDirty) {
+    WritableVolume(PageSpace space, int maxDirty) {
         super(space, space.state());
-        this.mostDirty = mostDirty;
+        this.maxDirty = maxDirty;
         this.base = space.state().table();
         this.pages = space.state().root().length();
     }
 
     /** Returns an empty volume whose first commit replaces the whole space. */
-    static WritableVolume fresh(PageSpace space, int mostDirty) {
-        WritableVolume volume = new WritableVolume(space, mostDirty);
+    static WritableVolume fresh(PageSpace space, int maxDirty) {
+        WritableVolume volume = new WritableVolume(space, maxDirty);
         volume.base = new PageTable(new long[0][]);
         volume.pages = 0;
         volume.replacesAll = true;
@@ -58,7 +58,7 @@ final class WritableVolume extends PageVolume {
             page.copyFrom(content(entry(number)));
             dirty.put(number, page);
             pages = Math.max(pages, number + 1);
-            if (dirty.size() > mostDirty) {
+            if (dirty.size() > maxDirty) {
                 writeOldest();
                 dirty.put(number, page);
             }
@@ -69,7 +69,7 @@ final class WritableVolume extends PageVolume {
     /** Writes half of the dirty pages, so that eviction is not needed for every page. */
     private void writeOldest() {
         Iterator<Map.Entry<Long, MemorySegment>> oldest = dirty.entrySet().iterator();
-        for (int i = 0; i < mostDirty / 2; i++) {
+        for (int i = 0; i < maxDirty / 2; i++) {
             Map.Entry<Long, MemorySegment> page = oldest.next();
             write(page.getKey(), page.getValue());
             oldest.remove();

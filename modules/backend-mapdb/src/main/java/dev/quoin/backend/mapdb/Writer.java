@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Writer {
     /** The trees are copied when they exceed this multiple of their size after the last copy, plus a margin. */
-    private static final int GROWN = 2;
-    /** The margin for {@link #GROWN}, in pages. */
-    private static final int LEAST_PAGES = 2048;
+    private static final int GROWTH_FACTOR = 2;
+    /** The margin for {@link #GROWTH_FACTOR}, in pages. */
+    private static final int MARGIN_PAGES = 2048;
 
     /** The trees are also copied if live data is less than their size divided by this factor. Such a copy is quick. */
-    private static final int EMPTIED = 4;
+    private static final int SHRINK_FACTOR = 4;
 
     /**
      * Growth triggers a copy only if more than 1 in this many writes removes or replaces a record. This exempts bulk
@@ -28,12 +28,12 @@ final class Writer {
     private static final int WRITES_PER_OBSOLETE = 8;
 
     /**
-     * Ratio of the {@link Copying#work} that a sync copies to the work that it writes. It exceeds 1 so that a copy
+     * Ratio of the {@link TreeCopy#work} that a sync copies to the work that it writes. It exceeds 1 so that a copy
      * catches up with appends, and is small because commits wait for the sync.
      */
-    private static final int COPIED_FOR_EACH = 2;
+    private static final int COPY_RATIO = 2;
 
-    private static final int LEAST_COPIED = 2 << 20;
+    private static final int MIN_COPIED = 2 << 20;
 
     /** A sync moves at most this many pages (32 MiB) from the end of the file. */
     private static final int PACK_STEP = 8192;
@@ -46,7 +46,7 @@ final class Writer {
     private final List<String> tables;
     private WritableVolume volume;
     private Trees trees;
-    private @Nullable Copying copying;
+    private @Nullable TreeCopy copying;
     private volatile long freeBytes;
 
     /**
@@ -120,13 +120,13 @@ final class Writer {
 
     private long write(Memtable writes) {
         long[] work = new long[1];
-        Copying copy = copying;
+        TreeCopy copy = copying;
         for (int ordinal = 0; ordinal < writes.tables(); ordinal++) {
             int table = ordinal;
             writes.forEach(ordinal, (key, value) -> {
-                work[0] += Copying.work(key, value.length);
+                work[0] += TreeCopy.work(key, value.length);
                 recordsWritten++;
-                if (Copying.put(trees.of(table), trees.store(), key, value)) {
+                if (TreeCopy.put(trees.of(table), trees.store(), key, value)) {
                     recordsObsoleted++;
                 }
                 if (copy != null) {
@@ -139,10 +139,10 @@ final class Writer {
 
     private void copy(long written) {
         if (copying == null && packSteps == 0 && isWorthCopying()) {
-            copying = new Copying(space, config, trees);
+            copying = new TreeCopy(space, config, trees);
         }
         if (copying != null) {
-            copy(copying, isTight() ? Long.MAX_VALUE : COPIED_FOR_EACH * written + LEAST_COPIED);
+            copy(copying, isTight() ? Long.MAX_VALUE : COPY_RATIO * written + MIN_COPIED);
         }
         // A reader may have pinned the end of the file during the last packing.
         if (copying == null && space.freePages() > space.usedPages() && isTight()) {
@@ -158,21 +158,21 @@ final class Writer {
      * pages.
      */
     private boolean isTight() {
-        File folder = space.directory().toFile();
-        return folder.getUsableSpace() < TIGHT_AT * Volume.kept(folder.getTotalSpace());
+        File directory = space.directory().toFile();
+        return directory.getUsableSpace() < TIGHT_AT * Volume.kept(directory.getTotalSpace());
     }
 
     private boolean isWorthCopying() {
         long used = space.usedPages();
         long live = inUseBytes();
-        boolean grown = used > GROWN * space.state().root().copiedPages() + LEAST_PAGES
+        boolean grown = used > GROWTH_FACTOR * space.state().root().copiedPages() + MARGIN_PAGES
                 && recordsObsoleted * WRITES_PER_OBSOLETE > recordsWritten;
-        boolean emptied = used > LEAST_PAGES && live < used * PageFile.SIZE / EMPTIED;
+        boolean emptied = used > MARGIN_PAGES && live < used * PageFile.SIZE / SHRINK_FACTOR;
         long room = space.directory().toFile().getUsableSpace() + space.freePages() * PageFile.SIZE;
         return (grown || emptied) && live < room;
     }
 
-    private boolean copy(Copying copy, long work) {
+    private boolean copy(TreeCopy copy, long work) {
         if (!copy.step(work)) {
             return false;
         }
@@ -197,9 +197,9 @@ final class Writer {
             if (!reclaimIsPacking) {
                 // The copy replaces all pages, so moving them would be wasted.
                 packSteps = 0;
-                Copying copy = copying == null ? new Copying(space, config, trees) : copying;
+                TreeCopy copy = copying == null ? new TreeCopy(space, config, trees) : copying;
                 copying = copy;
-                if (!copy(copy, LEAST_COPIED)) {
+                if (!copy(copy, MIN_COPIED)) {
                     return true;
                 }
                 beginPacking();

@@ -13,10 +13,10 @@ final class CommitPath {
     private static final long TRY_AGAIN_NANOS = 100_000_000L;
 
     private final RocksdbStore store;
-    private final StoreLife life;
+    private final StoreLife lifecycle;
     private final Snapshots snapshots;
     private final WriteOptions options;
-    private final Room room;
+    private final DiskSpaceGuard diskSpace;
     private final Runnable flush;
     /** Total bytes committed. Updated only by the writer thread. */
     private volatile long committed;
@@ -25,29 +25,29 @@ final class CommitPath {
 
     /** Creates the commit path. {@code flush} must make all committed writes durable. */
     CommitPath(
-            RocksdbStore store, StoreLife life, Snapshots snapshots, Room room, Runnable flush, NativeObjects natives) {
-        this.room = room;
+            RocksdbStore store, StoreLife lifecycle, Snapshots snapshots, DiskSpaceGuard diskSpace, Runnable flush, NativeObjects natives) {
+        this.diskSpace = diskSpace;
         this.flush = flush;
         this.store = store;
-        this.life = life;
+        this.lifecycle = lifecycle;
         this.snapshots = snapshots;
         this.options = natives.add(new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true));
     }
 
     void commit(PendingWrites pending, long index) {
-        life.checkIndex(index);
+        lifecycle.checkIndex(index);
         try (WriteBatch batch = new BatchWriter(store.families()).write(pending, index)) {
             long start = System.nanoTime();
             write(batch);
-            life.applied(index);
+            lifecycle.applied(index);
             snapshots.retire();
-            life.commits().since(start);
+            lifecycle.commits().since(start);
             long total = committed + batch.getDataSize(); // No race: only the writer thread updates it.
             committed = total;
         } catch (RocksDBException e) {
             throw store.error(e);
         }
-        if (committed - flushed > room.mostUnflushed()) {
+        if (committed - flushed > diskSpace.maxUnflushed()) {
             // Advance even if the flush fails on a full disk, so that the retry waits for the same number of bytes.
             flushed = committed;
             flush();
@@ -91,7 +91,7 @@ final class CommitPath {
                 if (store.error(e).kind() != StorageException.Kind.FULL) {
                     throw e;
                 }
-                life.gate().check();
+                lifecycle.gate().check();
                 LockSupport.parkNanos(this, TRY_AGAIN_NANOS);
             }
         }
@@ -99,6 +99,6 @@ final class CommitPath {
 
     /** Called when the transaction ends, whether or not it committed. */
     void ended() {
-        life.writerEnded();
+        lifecycle.writerEnded();
     }
 }

@@ -49,7 +49,7 @@ final class DirectScan {
     private final MovingWindow window = new MovingWindow(MEMORY);
 
     /** The RocksDB perf level that disables a thread's performance counters. */
-    private static final int COUNT_NOTHING = 1;
+    private static final int PERF_LEVEL_DISABLED = 1;
 
     private record Functions(MethodHandle next, MethodHandle valid, MethodHandle value, MethodHandle setPerfLevel) {
         /**
@@ -100,7 +100,7 @@ final class DirectScan {
             return null;
         }
         DirectScan scan = new DirectScan(iterator);
-        scan.countNothing();
+        scan.disablePerfCounters();
         return scan;
     }
 
@@ -109,9 +109,9 @@ final class DirectScan {
      * and their thread-local lookup costs more than the counting itself. A new scan calls this method automatically. A
      * scan that may have moved to another thread should call it again before a long iteration.
      */
-    void countNothing() {
+    void disablePerfCounters() {
         try {
-            functions().setPerfLevel.invokeExact(COUNT_NOTHING);
+            functions().setPerfLevel.invokeExact(PERF_LEVEL_DISABLED);
         } catch (Throwable e) {
             throw new AssertionError("unexpected exception from a native call", e);
         }

@@ -19,12 +19,12 @@ import org.rocksdb.RocksDBException;
 /** Statistics, checkpoints and space reclamation. */
 final class Maintenance {
     /** Minimum table size for which a compaction to free space is worthwhile. */
-    private static final long LEAST_RELIEVED = 2L << 20;
+    private static final long MIN_COMPACTED_BYTES = 2L << 20;
 
     private final RocksdbStore store;
     private final Cache cache;
     private final long filterBytes;
-    private final Room room;
+    private final DiskSpaceGuard diskSpace;
     private @Nullable CompactRangeOptions running;
     private boolean stopped;
 
@@ -32,7 +32,7 @@ final class Maintenance {
         this.store = store;
         this.cache = options.cache;
         this.filterBytes = options.memtableFilterBytes;
-        this.room = options.room;
+        this.diskSpace = options.diskSpace;
     }
 
     /** Estimates the bytes that a flush would write, excluding records that were deleted before the flush. */
@@ -45,7 +45,7 @@ final class Maintenance {
                     + db.getLongProperty(family, "rocksdb.num-entries-imm-mem-tables");
             long deletions = db.getLongProperty(family, "rocksdb.num-deletes-active-mem-table")
                     + db.getLongProperty(family, "rocksdb.num-deletes-imm-mem-tables");
-            bytes += entries == 0 ? 0 : Survivors.share(Math.max(0, size - filterBytes), entries, deletions);
+            bytes += entries == 0 ? 0 : LiveDataEstimate.share(Math.max(0, size - filterBytes), entries, deletions);
         }
         return bytes;
     }
@@ -54,14 +54,14 @@ final class Maintenance {
      * Compacts every mostly deleted table if the disk is nearly full, although this briefly needs extra space.
      * Superseded versions are in separate tables, so the space freed by a history compaction is reclaimed immediately.
      */
-    void relieve() {
-        if (!room.isTight()) {
+    void compactIfDiskIsTight() {
+        if (!diskSpace.isTight()) {
             return;
         }
         for (ColumnFamilyHandle family : store.families().all()) {
             try {
-                Survivors after = Survivors.of(store.db(), family);
-                if (after.files() > LEAST_RELIEVED && after.areFewerThanHalf()) {
+                LiveDataEstimate after = LiveDataEstimate.of(store.db(), family);
+                if (after.files() > MIN_COMPACTED_BYTES && after.areFewerThanHalf()) {
                     reclaim(List.of(family), after.left());
                 }
             } catch (RocksDBException e) {
@@ -129,7 +129,7 @@ final class Maintenance {
         try {
             long left = 0;
             for (ColumnFamilyHandle family : store.families().all()) {
-                left += Survivors.of(store.db(), family).left();
+                left += LiveDataEstimate.of(store.db(), family).left();
             }
             reclaim(store.families().all(), left);
         } catch (RocksDBException e) {
@@ -139,7 +139,7 @@ final class Maintenance {
 
     private void reclaim(List<ColumnFamilyHandle> families, long left) throws RocksDBException {
         try {
-            room.allow(left);
+            diskSpace.allow(left);
             for (ColumnFamilyHandle family : families) {
                 collectBlobs(family, true);
                 try {
@@ -149,7 +149,7 @@ final class Maintenance {
                 }
             }
         } finally {
-            room.look();
+            diskSpace.refresh();
         }
     }
 

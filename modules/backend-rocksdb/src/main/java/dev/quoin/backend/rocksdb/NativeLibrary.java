@@ -50,9 +50,9 @@ final class NativeLibrary {
      */
     @SuppressWarnings("restricted") // loads the library to get its link error
     private static String why(Throwable thrown) {
-        for (String folder : System.getProperty("java.library.path", "").split(File.pathSeparator, -1)) {
-            Path library = Path.of(folder, Environment.getJniLibraryFileName("rocksdb"));
-            if (!folder.isEmpty() && Files.isReadable(library)) {
+        for (String directory : System.getProperty("java.library.path", "").split(File.pathSeparator, -1)) {
+            Path library = Path.of(directory, Environment.getJniLibraryFileName("rocksdb"));
+            if (!directory.isEmpty() && Files.isReadable(library)) {
                 try {
                     System.load(library.toAbsolutePath().toString());
                 } catch (UnsatisfiedLinkError e) {

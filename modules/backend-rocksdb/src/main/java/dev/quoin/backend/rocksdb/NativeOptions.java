@@ -51,25 +51,25 @@ final class NativeOptions {
      * Options for rarely read tables. Compaction waits for more files, and large values are stored in blob files so
      * that compaction does not copy them.
      */
-    final ColumnFamilyOptions seldomRead;
+    final ColumnFamilyOptions rarelyRead;
     /** Size of the Bloom filter that a memtable allocates with its first record, regardless of its contents. */
     final long memtableFilterBytes;
 
     /** Limits compactions to the free disk space. */
-    final Room room;
+    final DiskSpaceGuard diskSpace;
 
     NativeOptions(RocksdbConfig config, Path directory, NativeObjects natives) throws RocksDBException {
         // Cache hits take no lock. Indexes, filters and memtables are charged to the cache, so it bounds them too.
         cache = natives.add(new HyperClockCache(config.blockCacheSize(), 0, -1, false));
         database = natives.add(Objects.requireNonNull(DBOptions.getDBOptionsFromProps(DATABASE_BY_NAME)));
         memtableFilterBytes = (long) (config.memtableSize() * BLOOM_SHARE);
-        room = new Room(directory, database, natives);
+        diskSpace = new DiskSpaceGuard(directory, database, natives);
         durability();
         background(config, natives);
         opening(config);
         BlockBasedTableConfig format = format(config, natives);
         tables = family(config, format, natives);
-        seldomRead = family(config, format, natives)
+        rarelyRead = family(config, format, natives)
                 .setLevel0FileNumCompactionTrigger(MANY_FILES)
                 .setLevel0SlowdownWritesTrigger(3 * MANY_FILES)
                 .setLevel0StopWritesTrigger(4 * MANY_FILES)
@@ -118,7 +118,7 @@ final class NativeOptions {
                 .setTableFormatConfig(format)
                 .setCompressionPerLevel(compression(config.compression()))
                 .setTargetFileSizeBase(config.fileSize())
-                .setMaxCompactionBytes(room.mostAtOnce())
+                .setMaxCompactionBytes(diskSpace.maxCompactionStep())
                 .setMaxBytesForLevelBase(config.fileSize() * 4);
     }
 

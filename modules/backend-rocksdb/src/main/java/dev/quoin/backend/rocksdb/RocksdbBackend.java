@@ -14,9 +14,9 @@ final class RocksdbBackend implements StorageBackend {
     private final RocksdbStore store;
     private final NativeObjects natives;
     private final DurableMark mark;
-    private final Room room;
+    private final DiskSpaceGuard room;
     private final Maintenance maintenance;
-    private final StoreLife life;
+    private final StoreLife lifecycle;
     private final Snapshots snapshots;
     private final CommitPath commits;
     private final FlushOptions flushOptions;
@@ -26,46 +26,46 @@ final class RocksdbBackend implements StorageBackend {
         this.store = store;
         this.mark = mark;
         this.natives = natives;
-        this.life = new StoreLife(store.directory().toString(), index);
-        this.snapshots = new Snapshots(store.db(), life.gate());
-        this.room = options.room;
-        this.commits = new CommitPath(store, life, snapshots, room, this::flush, natives);
+        this.lifecycle = new StoreLife(store.directory().toString(), index);
+        this.snapshots = new Snapshots(store.db(), lifecycle.gate());
+        this.room = options.diskSpace;
+        this.commits = new CommitPath(store, lifecycle, snapshots, room, this::flush, natives);
         this.maintenance = new Maintenance(store, options);
         flushOptions = natives.add(new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true));
     }
 
     @Override
     public ReadView openView() {
-        synchronized (life.gate()) {
-            life.gate().check();
-            return new RocksdbView(store, life.gate(), snapshots.current());
+        synchronized (lifecycle.gate()) {
+            lifecycle.gate().check();
+            return new RocksdbView(store, lifecycle.gate(), snapshots.current());
         }
     }
 
     @Override
     public WriteTxn begin() {
-        return life.begin(() -> new RocksdbWriteTxn(store, life.gate(), snapshots.latest(), commits));
+        return lifecycle.begin(() -> new RocksdbWriteTxn(store, lifecycle.gate(), snapshots.latest(), commits));
     }
 
     @Override
     public long appliedIndex() {
-        return life.appliedIndex();
+        return lifecycle.appliedIndex();
     }
 
     @Override
     public long durableIndex() {
-        return life.durableIndex();
+        return lifecycle.durableIndex();
     }
 
     @Override
     public long sync() {
-        return life.sync(this::flush);
+        return lifecycle.sync(this::flush);
     }
 
     private long flush() {
         synchronized (syncing) {
             long start = System.nanoTime();
-            long index = life.lastApplied();
+            long index = lifecycle.lastApplied();
             long bytes = commits.committed();
             try {
                 room.requireFor(maintenance.unflushed());
@@ -75,35 +75,35 @@ final class RocksdbBackend implements StorageBackend {
             }
             commits.flushed(bytes);
             mark.advance(index);
-            life.durable(index);
-            life.syncs().since(start);
-            maintenance.relieve();
-            return life.lastDurable();
+            lifecycle.durable(index);
+            lifecycle.syncs().since(start);
+            maintenance.compactIfDiskIsTight();
+            return lifecycle.lastDurable();
         }
     }
 
     @Override
     public StorageStats stats() {
-        return life.during(() -> maintenance.stats(life.commits(), life.syncs()));
+        return lifecycle.during(() -> maintenance.stats(lifecycle.commits(), lifecycle.syncs()));
     }
 
     @Override
     public long room() {
-        return life.during(room::left);
+        return lifecycle.during(room::left);
     }
 
     @Override
     public void checkpoint(Path target) {
-        life.during(() -> {
+        lifecycle.during(() -> {
             flush();
-            maintenance.checkpoint(target, life.lastDurable());
+            maintenance.checkpoint(target, lifecycle.lastDurable());
             return 0;
         });
     }
 
     @Override
     public void reclaim() {
-        life.during(() -> {
+        lifecycle.during(() -> {
             maintenance.reclaim();
             return 0;
         });
@@ -111,7 +111,7 @@ final class RocksdbBackend implements StorageBackend {
 
     @Override
     public void close() {
-        life.close(maintenance::stop, this::flush, () -> {
+        lifecycle.close(maintenance::stop, this::flush, () -> {
             snapshots.close();
             natives.close();
         });

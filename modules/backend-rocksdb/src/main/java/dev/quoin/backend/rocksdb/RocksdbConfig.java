@@ -33,9 +33,9 @@ record RocksdbConfig(
         int openFiles,
         Optional<String> nativeLibraryDir) {
     /** A file may take at most 1/32 of the disk. */
-    private static final long MOST_OF_DISK = 32;
+    private static final long DISK_DIVISOR = 32;
 
-    private static final long LEAST_FILE = 1L << 20;
+    private static final long MIN_FILE_SIZE = 1L << 20;
 
     static final ConfigSpec SPEC = ConfigSpec.builder()
             .size(
@@ -105,16 +105,16 @@ record RocksdbConfig(
     /** Returns a copy with smaller files if the disk is small, so that compactions can proceed in steps that fit. */
     RocksdbConfig on(Path directory) {
         long disk = directory.toFile().getTotalSpace();
-        long most = Math.max(LEAST_FILE, disk / MOST_OF_DISK);
-        if (disk == 0 || memtableSize <= most && fileSize <= most) {
+        long max = Math.max(MIN_FILE_SIZE, disk / DISK_DIVISOR);
+        if (disk == 0 || memtableSize <= max && fileSize <= max) {
             return this;
         }
         return new RocksdbConfig(
                 blockCacheSize,
-                Math.min(memtableSize, most),
+                Math.min(memtableSize, max),
                 memtableTotalSize,
                 blockSize,
-                Math.min(fileSize, most),
+                Math.min(fileSize, max),
                 blobSize,
                 compression,
                 bloomBits,

@@ -73,7 +73,7 @@ final class RocksdbCursor implements Cursor {
         enterToMove();
         try {
             iterator.seekToFirst();
-            return stand();
+            return updatePosition();
         } finally {
             view.done();
         }
@@ -84,7 +84,7 @@ final class RocksdbCursor implements Cursor {
         enterToMove();
         try {
             iterator.seekToLast();
-            return stand();
+            return updatePosition();
         } finally {
             view.done();
         }
@@ -95,7 +95,7 @@ final class RocksdbCursor implements Cursor {
         enterToMove();
         try {
             iterator.seek(Bytes.atLeast(target, from));
-            return stand();
+            return updatePosition();
         } finally {
             view.done();
         }
@@ -109,7 +109,7 @@ final class RocksdbCursor implements Cursor {
             if (iterator.isValid() && Bytes.compare(fetchKey(), target) == 0) {
                 iterator.prev();
             }
-            return stand();
+            return updatePosition();
         } finally {
             view.done();
         }
@@ -124,14 +124,14 @@ final class RocksdbCursor implements Cursor {
             if (direct == null) {
                 steps++;
                 iterator.next();
-                return stand();
+                return updatePosition();
             }
             standing = direct.next();
             if (standing && valueWanted) {
                 valueWanted = false;
                 fetched = fetchWholeValue();
             }
-            return standing || stand();
+            return standing || updatePosition();
         } finally {
             view.done();
         }
@@ -146,13 +146,13 @@ final class RocksdbCursor implements Cursor {
             if (direct == null) {
                 return nextValuesByJni(taker);
             }
-            direct.countNothing();
+            direct.disablePerfCounters();
             while (direct.next()) {
                 if (!taker.take(direct.value())) {
                     return true;
                 }
             }
-            return stand();
+            return updatePosition();
         } finally {
             view.done();
         }
@@ -160,7 +160,7 @@ final class RocksdbCursor implements Cursor {
 
     private boolean nextValuesByJni(ValueTaker taker) {
         iterator.next();
-        while (stand()) {
+        while (updatePosition()) {
             int length = fetchWholeValue();
             if (!taker.take(value.clear().limit(length))) {
                 return true;
@@ -188,7 +188,7 @@ final class RocksdbCursor implements Cursor {
         fetched = -1;
         try {
             iterator.prev();
-            return stand();
+            return updatePosition();
         } finally {
             view.done();
         }
@@ -208,7 +208,7 @@ final class RocksdbCursor implements Cursor {
     public ByteBuffer value() {
         valueWanted = true;
         if (fetched >= 0) {
-            view.look();
+            view.requireOpen();
             return value.clear().limit(fetched);
         }
         enterOnRecord();
@@ -223,7 +223,7 @@ final class RocksdbCursor implements Cursor {
     private int fetchWholeValue() {
         int length = fetchValue();
         if (length > value.capacity()) {
-            value = ByteBuffer.allocate(roomFor(length));
+            value = ByteBuffer.allocate(bufferFor(length));
             length = fetchValue();
         }
         return length;
@@ -236,17 +236,17 @@ final class RocksdbCursor implements Cursor {
     private ByteBuffer fetchKey() {
         int length = iterator.key(key.array());
         if (length > key.capacity()) {
-            key = ByteBuffer.allocate(roomFor(length));
+            key = ByteBuffer.allocate(bufferFor(length));
             length = iterator.key(key.array());
         }
         return key.clear().limit(length);
     }
 
-    private static int roomFor(int length) {
+    private static int bufferFor(int length) {
         return length > (1 << 29) ? length : Integer.highestOneBit(length) << 1;
     }
 
-    private boolean stand() {
+    private boolean updatePosition() {
         standing = iterator.isValid();
         if (!standing) {
             try {

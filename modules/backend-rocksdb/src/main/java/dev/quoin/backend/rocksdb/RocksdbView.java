@@ -89,7 +89,7 @@ class RocksdbView extends Guarded implements ReadView {
     }
 
     /** Checks that the view is open. Replaces {@link #begin} and {@link #done} in calls that use no native resource. */
-    final void look() {
+    final void requireOpen() {
         check();
     }
 

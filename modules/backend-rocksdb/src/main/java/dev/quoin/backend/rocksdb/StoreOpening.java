@@ -59,12 +59,12 @@ final class StoreOpening {
             }
         }
         options.database.setCreateMissingColumnFamilies(true);
-        Set<String> seldomRead =
+        Set<String> rarelyRead =
                 tables.stream().filter(Table::seldomRead).map(Families::nameOf).collect(Collectors.toSet());
         List<ColumnFamilyDescriptor> descriptors = families.stream()
                 .map(name -> new ColumnFamilyDescriptor(
                         name.getBytes(StandardCharsets.UTF_8),
-                        seldomRead.contains(name) ? options.seldomRead : options.tables))
+                        rarelyRead.contains(name) ? options.rarelyRead : options.tables))
                 .toList();
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         RocksDB db = natives.add(RocksDB.open(options.database, directory.toString(), descriptors, handles));
@@ -79,7 +79,7 @@ final class StoreOpening {
     /**
      * Raises the memtable size after open. After a flush fails on a full disk, RocksDB waits until the free space
      * reaches the memtable size that was set at open. A store on a small disk is therefore opened with small memtables,
-     * and {@link Room} decides when to flush.
+     * and {@link DiskSpaceGuard} decides when to flush.
      */
     private static void growMemtables(RocksDB db, List<ColumnFamilyHandle> families, long size)
             throws RocksDBException {

@@ -24,7 +24,7 @@ class RocksdbJniScanTest implements BoundsTests, IterationTests, ScanTests {
     private static final String ANOTHER_VERSION = "10.10.2";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Override
     public StorageBackendProvider provider() {
@@ -33,7 +33,7 @@ class RocksdbJniScanTest implements BoundsTests, IterationTests, ScanTests {
 
     @Override
     public Path folder() {
-        return folder;
+        return directory;
     }
 
     @Test
@@ -45,7 +45,7 @@ class RocksdbJniScanTest implements BoundsTests, IterationTests, ScanTests {
     void bundledVersionIsTheTestedVersion() {
         StorageBackendProvider shipped = new RocksdbBackendProvider();
         assertThat(scansDirectly(shipped.open(
-                        shipped.configSpec().read(config()), new StorageBackendContext(folder, List.of(ONE, TWO)))))
+                        shipped.configSpec().read(config()), new StorageBackendContext(directory, List.of(ONE, TWO)))))
                 .as(
                         "DirectScan was tested with RocksDB %s: run its tests with the new one, then change the constant",
                         DirectScan.TESTED_VERSION)

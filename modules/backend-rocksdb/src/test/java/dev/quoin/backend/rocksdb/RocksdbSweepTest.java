@@ -20,7 +20,7 @@ class RocksdbSweepTest implements StorageFixture {
     private static final int VALUE_BYTES = 1000;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Override
     public StorageBackendProvider provider() {
@@ -29,7 +29,7 @@ class RocksdbSweepTest implements StorageFixture {
 
     @Override
     public Path folder() {
-        return folder;
+        return directory;
     }
 
     @Test

@@ -92,17 +92,17 @@ public final class OverlayCursor implements Cursor {
         while (write != null) {
             int order = onBase ? Bytes.compare(base.key(), write.getKey()) : 1;
             if (order < 0) {
-                return standOnBase();
+                return positionOnBase();
             }
             if (write.getValue() != PendingWrites.REMOVED) {
-                return standOn(write);
+                return positionOn(write);
             }
             if (order == 0) {
                 onBase = base.next();
             }
             write = writes.higher(write.getKey());
         }
-        return onBase ? standOnBase() : off();
+        return onBase ? positionOnBase() : off();
     }
 
     private boolean settleBackward(Map.@Nullable Entry<byte[], byte[]> from) {
@@ -111,26 +111,26 @@ public final class OverlayCursor implements Cursor {
         while (write != null) {
             int order = onBase ? Bytes.compare(base.key(), write.getKey()) : -1;
             if (order > 0) {
-                return standOnBase();
+                return positionOnBase();
             }
             if (write.getValue() != PendingWrites.REMOVED) {
-                return standOn(write);
+                return positionOn(write);
             }
             if (order == 0) {
                 onBase = base.previous();
             }
             write = writes.lower(write.getKey());
         }
-        return onBase ? standOnBase() : off();
+        return onBase ? positionOnBase() : off();
     }
 
-    private boolean standOnBase() {
+    private boolean positionOnBase() {
         key = Bytes.copy(base.key());
         written = null;
         return true;
     }
 
-    private boolean standOn(Map.Entry<byte[], byte[]> write) {
+    private boolean positionOn(Map.Entry<byte[], byte[]> write) {
         key = write.getKey();
         written = write.getValue();
         return true;

@@ -22,7 +22,7 @@ public final class StoreLife {
     private volatile long durableIndex;
     private @Nullable WriteTxn writer;
     /** True if the last sync reported a full disk to the caller. */
-    private volatile boolean toldFull;
+    private volatile boolean reportedFull;
 
     /**
      * Creates the state for a newly opened store.
@@ -133,10 +133,10 @@ public final class StoreLife {
     public long sync(Supplier<Long> flush) {
         try {
             long durable = during(flush);
-            toldFull = false;
+            reportedFull = false;
             return durable;
         } catch (StorageException e) {
-            toldFull = e.kind() == StorageException.Kind.FULL;
+            reportedFull = e.kind() == StorageException.Kind.FULL;
             throw e;
         }
     }
@@ -145,7 +145,7 @@ public final class StoreLife {
         try {
             flush.run();
         } catch (StorageException e) {
-            if (e.kind() != StorageException.Kind.FULL || !toldFull) {
+            if (e.kind() != StorageException.Kind.FULL || !reportedFull) {
                 throw e;
             }
         }

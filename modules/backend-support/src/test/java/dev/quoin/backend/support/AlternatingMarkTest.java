@@ -20,13 +20,13 @@ class AlternatingMarkTest {
     private static final long MAGIC = 0x51756f696e546573L;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private Path file = Path.of("MARK");
 
     @BeforeEach
     void name() {
-        file = folder.resolve("MARK");
+        file = directory.resolve("MARK");
     }
 
     @Test

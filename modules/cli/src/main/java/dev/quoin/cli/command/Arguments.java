@@ -41,8 +41,8 @@ public record Arguments(String program, Command command, Flags flags, List<Strin
      *
      * @param message the error message to print on failure
      */
-    public void expect(int least, int most, String message) {
-        if (count() < least || count() > most) {
+    public void expect(int min, int max, String message) {
+        if (count() < min || count() > max) {
             throw ExitException.badArguments(message);
         }
     }

@@ -59,15 +59,15 @@ public final class Progress implements AutoCloseable {
     private void print(long done, long total, double seconds) {
         double rate = done / seconds;
         int percent = (int) (100 * done / Math.max(1, total));
-        String figures = String.format(
+        String status = String.format(
                 Locale.ROOT, "%d%% of %s, %s/s, %d s left", percent, unit.apply(total), unit.apply((long) rate), (long)
                         ((total - done) / Math.max(1, rate)));
         if (terminal) {
             int filled = WIDTH * percent / 100;
-            out.printf("\r%s [%s%s] %s \033[K", title, "=".repeat(filled), " ".repeat(WIDTH - filled), figures);
+            out.printf("\r%s [%s%s] %s \033[K", title, "=".repeat(filled), " ".repeat(WIDTH - filled), status);
             out.flush();
         } else {
-            out.println(title + ": " + figures);
+            out.println(title + ": " + status);
         }
     }
 

@@ -24,12 +24,12 @@ public final class Calls {
     private static final String OPEN = "open/";
     private static final String READ = "read/";
     private static final String CLOSE = "close/";
-    private static final int MOST_STREAMS = 256;
+    private static final int MAX_STREAMS = 256;
     private static final int NUMBER_BYTES = 16;
 
     private final ApiHandler api;
     private final int maxBodyBytes;
-    private final Room room = new Room();
+    private final ResponseBudget budget = new ResponseBudget();
     private final SecureRandom random = new SecureRandom();
     private final Map<String, OpenStream> streams = new ConcurrentHashMap<>();
 
@@ -43,7 +43,7 @@ public final class Calls {
     public @Nullable PageHandler page(String path) {
         if (path.startsWith(CALL)) {
             return api.method(path.substring(CALL.length() - 1)) instanceof ApiMethod.Unary method
-                    ? new UnaryPage(method, maxBodyBytes, room)
+                    ? new UnaryPage(method, maxBodyBytes, budget)
                     : null;
         }
         if (path.startsWith(OPEN)) {
@@ -55,28 +55,28 @@ public final class Calls {
             return ofStream(path.substring(READ.length()), OpenStream::read);
         }
         return path.startsWith(CLOSE)
-                ? ofStream(path.substring(CLOSE.length()), (stream, answer) -> {
+                ? ofStream(path.substring(CLOSE.length()), (stream, response) -> {
                     stream.cancel();
-                    answer.accept(Answers.text(""));
+                    response.accept(ConsoleResponses.text(""));
                 })
                 : null;
     }
 
     @FunctionalInterface
     private interface Use {
-        void of(OpenStream stream, Consumer<Page> answer);
+        void of(OpenStream stream, Consumer<Page> response);
     }
 
     /** Returns a handler for an open stream. The stream ID is the only credential, so it must be unguessable. */
     private PageHandler ofStream(String number, Use use) {
-        return (request, answer) -> {
+        return (request, response) -> {
             OpenStream stream = streams.get(number);
             if (!request.method().equals("POST")) {
-                answer.accept(Page.onlyAllowed("POST"));
+                response.accept(Page.onlyAllowed("POST"));
             } else if (stream == null) {
-                answer.accept(Answers.failure(StatusCode.NOT_FOUND, "the stream has ended"));
+                response.accept(ConsoleResponses.failure(StatusCode.NOT_FOUND, "the stream has ended"));
             } else {
-                use.of(stream, answer);
+                use.of(stream, response);
             }
         };
     }
@@ -94,22 +94,22 @@ public final class Calls {
         }
 
         @Override
-        public void serve(PageRequest request, Consumer<Page> answer) {
+        public void serve(PageRequest request, Consumer<Page> response) {
             if (!request.method().equals("POST")) {
-                answer.accept(Page.onlyAllowed("POST"));
+                response.accept(Page.onlyAllowed("POST"));
                 return;
             }
-            if (streams.size() >= MOST_STREAMS) {
-                answer.accept(Answers.failure(StatusCode.RESOURCE_EXHAUSTED, "too many open console streams"));
+            if (streams.size() >= MAX_STREAMS) {
+                response.accept(ConsoleResponses.failure(StatusCode.RESOURCE_EXHAUSTED, "too many open console streams"));
                 return;
             }
             byte[] secret = new byte[NUMBER_BYTES];
             random.nextBytes(secret);
             String number = HexFormat.of().formatHex(secret);
-            OpenStream stream = new OpenStream(method.path(), request, room, () -> streams.remove(number));
+            OpenStream stream = new OpenStream(method.path(), request, budget, () -> streams.remove(number));
             streams.put(number, stream);
             stream.open(method.handler());
-            answer.accept(Answers.text(number));
+            response.accept(ConsoleResponses.text(number));
         }
     }
 }

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * ends after an idle timeout without reads. Thread-safe.
  */
 final class OpenStream extends BrowserCall {
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
     private static final long WAIT_SECONDS = 20;
     private static final long IDLE_SECONDS = WAIT_SECONDS + 60;
 
     private static final Executor AFTER_WAIT = CompletableFuture.delayedExecutor(WAIT_SECONDS, TimeUnit.SECONDS);
     private static final Executor AFTER_IDLING = CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS);
 
-    private final Room room;
+    private final ResponseBudget budget;
     private final Runnable gone;
     private final Queue<byte[]> waiting = new ArrayDeque<>();
     private long bytes;
@@ -48,9 +48,9 @@ final class OpenStream extends BrowserCall {
      *
      * @param gone runs after the stream has ended and its end has been reported
      */
-    OpenStream(String method, PageRequest opening, Room room, Runnable gone) {
+    OpenStream(String method, PageRequest opening, ResponseBudget budget, Runnable gone) {
         super(method, opening);
-        this.room = room;
+        this.budget = budget;
         this.gone = gone;
         this.request = opening.body();
     }
@@ -96,9 +96,9 @@ final class OpenStream extends BrowserCall {
             }
             waiting.add(copy);
             bytes += copy.length;
-            room.take(copy.length);
+            budget.take(copy.length);
         }
-        tellReader();
+        notifyReader();
     }
 
     @Override
@@ -110,12 +110,12 @@ final class OpenStream extends BrowserCall {
             ended = code;
             reason = message;
         }
-        tellReader();
+        notifyReader();
     }
 
     @Override
     public synchronized boolean isReady() {
-        boolean ready = bytes == 0 || bytes < MOST_BYTES && room.isLeft();
+        boolean ready = bytes == 0 || bytes < MAX_BYTES && budget.hasCapacity();
         paused |= !ready;
         return ready && !cancelled && ended == null;
     }
@@ -128,23 +128,23 @@ final class OpenStream extends BrowserCall {
     // ---- the browser's side
 
     /** Responds with the queued messages. An earlier read that is still waiting gets an empty response. */
-    void read(Consumer<Page> answer) {
+    void read(Consumer<Page> response) {
         Consumer<Page> earlier;
         int number;
         synchronized (this) {
             earlier = reader;
-            reader = answer;
+            reader = response;
             number = ++reads;
         }
         if (earlier != null) {
-            earlier.accept(Answers.messages(List.of(), false));
+            earlier.accept(ConsoleResponses.messages(List.of(), false));
         }
-        tellReader();
+        notifyReader();
         AFTER_WAIT.execute(() -> stopWaiting(number));
         endIfIdle(number);
     }
 
-    private void tellReader() {
+    private void notifyReader() {
         Consumer<Page> to;
         Page page;
         boolean resumed;
@@ -160,7 +160,7 @@ final class OpenStream extends BrowserCall {
         }
         to.accept(page);
         if (resumed) {
-            tell(CallListener::onReady);
+            notifyListener(CallListener::onReady);
         }
     }
 
@@ -168,20 +168,20 @@ final class OpenStream extends BrowserCall {
         StatusCode code = ended;
         if (code != null && code != StatusCode.OK && waiting.isEmpty()) {
             gone.run();
-            return Answers.failure(code, reason);
+            return ConsoleResponses.failure(code, reason);
         }
         boolean over = code == StatusCode.OK;
         if (over) {
             gone.run();
         }
-        Page page = Answers.messages(waiting, over);
+        Page page = ConsoleResponses.messages(waiting, over);
         forget();
         return page;
     }
 
     private void forget() {
         waiting.clear();
-        room.giveBack(bytes);
+        budget.release(bytes);
         bytes = 0;
     }
 
@@ -194,7 +194,7 @@ final class OpenStream extends BrowserCall {
             to = reader;
             reader = null;
         }
-        to.accept(Answers.messages(List.of(), false));
+        to.accept(ConsoleResponses.messages(List.of(), false));
     }
 
     private void endIfIdle(int number) {
@@ -219,14 +219,14 @@ final class OpenStream extends BrowserCall {
             forget();
         }
         gone.run();
-        tell(CallListener::onCancel);
+        notifyListener(CallListener::onCancel);
     }
 
-    private void tell(Consumer<CallListener> news) {
+    private void notifyListener(Consumer<CallListener> event) {
         loop().execute(() -> {
             CallListener to = listener;
             if (to != null) {
-                guarded(() -> news.accept(to));
+                guarded(() -> event.accept(to));
             }
         });
     }

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class UnaryPage implements PageHandler {
     private final ApiMethod.Unary method;
     private final int maxBodyBytes;
-    private final Room room;
+    private final ResponseBudget budget;
 
-    UnaryPage(ApiMethod.Unary method, int maxBodyBytes, Room room) {
+    UnaryPage(ApiMethod.Unary method, int maxBodyBytes, ResponseBudget budget) {
         this.method = method;
         this.maxBodyBytes = maxBodyBytes;
-        this.room = room;
+        this.budget = budget;
     }
 
     @Override
@@ -29,12 +29,12 @@ final class UnaryPage implements PageHandler {
     }
 
     @Override
-    public void serve(PageRequest request, Consumer<Page> answer) {
+    public void serve(PageRequest request, Consumer<Page> response) {
         if (!request.method().equals("POST")) {
-            answer.accept(Page.onlyAllowed("POST"));
+            response.accept(Page.onlyAllowed("POST"));
             return;
         }
-        Asked call = new Asked(request, answer);
+        UnaryCall call = new UnaryCall(request, response);
         request.client().whenGone().accept(call::cancel);
         try {
             method.handler().handle(call, ByteBuffer.wrap(request.body()));
@@ -43,16 +43,16 @@ final class UnaryPage implements PageHandler {
         }
     }
 
-    private final class Asked extends BrowserCall {
+    private final class UnaryCall extends BrowserCall {
         private final Consumer<Page> answer;
         private final AtomicInteger taken = new AtomicInteger();
         private final AtomicBoolean ended = new AtomicBoolean();
         private volatile @Nullable ByteBuffer response;
         private volatile boolean cancelled;
 
-        Asked(PageRequest request, Consumer<Page> answer) {
+        UnaryCall(PageRequest request, Consumer<Page> response) {
             super(method.path(), request);
-            this.answer = answer;
+            this.answer = response;
         }
 
         void cancel() {
@@ -62,7 +62,7 @@ final class UnaryPage implements PageHandler {
         @Override
         public ByteBuffer allocate(int size) {
             taken.addAndGet(size);
-            room.take(size);
+            budget.take(size);
             return super.allocate(size);
         }
 
@@ -76,12 +76,12 @@ final class UnaryPage implements PageHandler {
             if (!ended.compareAndSet(false, true)) {
                 return;
             }
-            room.giveBack(taken.get());
+            budget.release(taken.get());
             ByteBuffer sent = response;
             answer.accept(
                     code == StatusCode.OK && sent != null
-                            ? Answers.message(bytes(sent))
-                            : Answers.failure(code, message));
+                            ? ConsoleResponses.message(bytes(sent))
+                            : ConsoleResponses.failure(code, message));
         }
 
         /**
@@ -89,7 +89,7 @@ final class UnaryPage implements PageHandler {
          */
         @Override
         public boolean isReady() {
-            return room.isLeft();
+            return budget.hasCapacity();
         }
 
         @Override

@@ -21,7 +21,7 @@ final class EitherTrust extends X509ExtendedTrustManager {
     }
 
     private interface Check {
-        void by(X509ExtendedTrustManager judge) throws CertificateException;
+        void by(X509ExtendedTrustManager manager) throws CertificateException;
     }
 
     private void either(Check check) throws CertificateException {
@@ -34,42 +34,42 @@ final class EitherTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        either(judge -> judge.checkServerTrusted(chain, type, engine));
+        either(manager -> manager.checkServerTrusted(chain, type, engine));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        either(judge -> judge.checkServerTrusted(chain, type, socket));
+        either(manager -> manager.checkServerTrusted(chain, type, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        either(judge -> judge.checkServerTrusted(chain, type));
+        either(manager -> manager.checkServerTrusted(chain, type));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        throw notAsked();
+        throw unsupported();
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        throw notAsked();
+        throw unsupported();
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw notAsked();
+        throw unsupported();
     }
 
-    private static CertificateException notAsked() {
+    private static CertificateException unsupported() {
         return new CertificateException("this trust manager verifies only servers");
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return Stream.of(first, second)
-                .flatMap(judge -> Stream.of(judge.getAcceptedIssuers()))
+                .flatMap(manager -> Stream.of(manager.getAcceptedIssuers()))
                 .toArray(X509Certificate[]::new);
     }
 }

@@ -42,20 +42,20 @@ public final class History implements PageHandler {
     /** Starts sampling, for the lifetime of the process. */
     public static History begin(PageHandler metrics) {
         History history = new History(metrics);
-        SOON.execute(history::look);
+        SOON.execute(history::sample);
         return history;
     }
 
-    private void look() {
+    private void sample() {
         try {
             PageRequest request = new PageRequest("GET", "/metrics", Map.of(), name -> null, Runnable::run);
             metrics.serve(request, page -> {
                 if (page.status() == 200) {
-                    add(new Sample(System.currentTimeMillis(), Figures.sums(page.body(), NAMES)));
+                    add(new Sample(System.currentTimeMillis(), MetricSums.sums(page.body(), NAMES)));
                 }
             });
         } finally {
-            SOON.execute(this::look);
+            SOON.execute(this::sample);
         }
     }
 
@@ -67,8 +67,8 @@ public final class History implements PageHandler {
     }
 
     @Override
-    public void serve(PageRequest request, Consumer<Page> answer) {
-        answer.accept(
+    public void serve(PageRequest request, Consumer<Page> response) {
+        response.accept(
                 request.method().equals("GET")
                         ? Page.of(200, "application/json", Guard.DATA, json())
                         : Page.onlyAllowed("GET"));
@@ -80,13 +80,13 @@ public final class History implements PageHandler {
         samples.forEach(sample -> names.addAll(sample.sums.keySet()));
         String times =
                 samples.stream().map(sample -> Long.toString(sample.millis)).collect(Collectors.joining(","));
-        String figures = names.stream()
+        String values = names.stream()
                 .map(name -> "\"" + name + "\":["
                         + samples.stream()
                                 .map(sample -> Double.toString(sample.sums.getOrDefault(name, 0.0)))
                                 .collect(Collectors.joining(","))
                         + "]")
                 .collect(Collectors.joining(","));
-        return "{\"times\":[" + times + "],\"figures\":{" + figures + "}}";
+        return "{\"times\":[" + times + "],\"figures\":{" + values + "}}";
     }
 }

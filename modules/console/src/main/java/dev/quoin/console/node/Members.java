@@ -28,23 +28,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Members {
     private static final String MEMBER = "member/";
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
-    private static final int MOST_BYTES = 64 << 10;
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final int MAX_BYTES = 64 << 10;
     private static final String JSON = "application/json";
     private static final String MESSAGE = "application/x-protobuf";
 
     /** The allowed operations, and their endpoints on other members. */
-    private static final Map<String, Way> WAYS = Map.of(
-            "metrics", new Way("GET", "/metrics", ""),
-            "history", new Way("GET", "/console/history", ""),
-            "status", new Way("POST", "/v3/maintenance/status", JSON),
-            "move-leader", new Way("POST", "/v3/maintenance/transfer-leadership", JSON),
-            "watches", new Way("POST", "/console/call/quoinpb.Watchers/List", MESSAGE));
+    private static final Map<String, Route> ROUTES = Map.of(
+            "metrics", new Route("GET", "/metrics", ""),
+            "history", new Route("GET", "/console/history", ""),
+            "status", new Route("POST", "/v3/maintenance/status", JSON),
+            "move-leader", new Route("POST", "/v3/maintenance/transfer-leadership", JSON),
+            "watches", new Route("POST", "/console/call/quoinpb.Watchers/List", MESSAGE));
 
     private final Function<String, @Nullable PageHandler> calls;
     private final MemberTls tls;
 
-    private record Way(String method, String path, String type) {}
+    private record Route(String method, String path, String type) {}
 
     /**
      * Creates the proxy.
@@ -60,48 +60,48 @@ public final class Members {
     public @Nullable PageHandler page(String path) {
         String[] parts =
                 path.startsWith(MEMBER) ? path.substring(MEMBER.length()).split("/", 2) : new String[0];
-        Way way = parts.length == 2 ? WAYS.get(parts[1]) : null;
-        return way == null ? null : new Asking(parts[0], way);
+        Route route = parts.length == 2 ? ROUTES.get(parts[1]) : null;
+        return route == null ? null : new ProxyHandler(parts[0], route);
     }
 
-    private final class Asking implements PageHandler {
+    private final class ProxyHandler implements PageHandler {
         private final String id;
-        private final Way way;
+        private final Route route;
 
-        Asking(String id, Way way) {
+        ProxyHandler(String id, Route route) {
             this.id = id;
-            this.way = way;
+            this.route = route;
         }
 
         @Override
         public int maxBodyBytes() {
-            return MOST_BYTES;
+            return MAX_BYTES;
         }
 
         @Override
-        public void serve(PageRequest request, Consumer<Page> answer) {
-            if (!request.method().equals(way.method)) {
-                answer.accept(Page.onlyAllowed(way.method));
+        public void serve(PageRequest request, Consumer<Page> response) {
+            if (!request.method().equals(route.method)) {
+                response.accept(Page.onlyAllowed(route.method));
                 return;
             }
             PageHandler list = calls.apply("call" + EtcdMethods.MEMBER_LIST.path());
             if (list == null) {
-                answer.accept(unknown());
+                response.accept(unknown());
                 return;
             }
             // List the members as the requesting user, so that a user who may not list them cannot query them either.
-            PageRequest question = new PageRequest(
+            PageRequest query = new PageRequest(
                     "POST", request.path(), Map.of(), request.headers(), request.loop(), new byte[0], request.client());
-            list.serve(question, page -> {
+            list.serve(query, page -> {
                 if (page.status() == 200) {
                     find(page.body())
                             .ifPresentOrElse(
                                     url -> Thread.ofVirtual()
                                             .name("console-member")
-                                            .start(() -> answer.accept(ask(url, request))),
-                                    () -> answer.accept(unknown()));
+                                            .start(() -> response.accept(forward(url, request))),
+                                    () -> response.accept(unknown()));
                 } else {
-                    answer.accept(page);
+                    response.accept(page);
                 }
             });
         }
@@ -117,24 +117,24 @@ public final class Members {
                         .map(Member::getClientURLsList)
                         .flatMap(urls -> urls.stream().filter(url -> url.startsWith("http")))
                         .findFirst()
-                        .map(url -> URI.create(url).resolve(way.path));
+                        .map(url -> URI.create(url).resolve(route.path));
             } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
                 return Optional.empty();
             }
         }
 
-        private Page ask(URI url, PageRequest request) {
-            HttpRequest.Builder question =
-                    HttpRequest.newBuilder(url).timeout(PATIENCE).headers(Guard.HEADER, "1", Guard.FORWARDED, "1");
+        private Page forward(URI url, PageRequest request) {
+            HttpRequest.Builder query =
+                    HttpRequest.newBuilder(url).timeout(TIMEOUT).headers(Guard.HEADER, "1", Guard.FORWARDED, "1");
             String token = request.headers().apply("authorization");
             if (token != null) {
-                question.header("Authorization", token);
+                query.header("Authorization", token);
             }
-            if (!way.type.isEmpty()) {
-                question.header("Content-Type", way.type).POST(HttpRequest.BodyPublishers.ofByteArray(request.body()));
+            if (!route.type.isEmpty()) {
+                query.header("Content-Type", route.type).POST(HttpRequest.BodyPublishers.ofByteArray(request.body()));
             }
             try {
-                return passedOn(tls.client().send(question.build(), HttpResponse.BodyHandlers.ofByteArray()));
+                return passedOn(tls.client().send(query.build(), HttpResponse.BodyHandlers.ofByteArray()));
             } catch (IOException | RuntimeException e) {
                 return failure(502, reason(e));
             } catch (InterruptedException e) {
@@ -154,7 +154,7 @@ public final class Members {
 
     private static String reason(Exception error) {
         if (error instanceof HttpTimeoutException) {
-            return "no response within " + PATIENCE.toSeconds() + " s";
+            return "no response within " + TIMEOUT.toSeconds() + " s";
         }
         String message = String.valueOf(error.getMessage());
         if (message.contains("unknown authority")) {

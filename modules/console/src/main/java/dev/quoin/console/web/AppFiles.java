@@ -40,20 +40,20 @@ public final class AppFiles {
     /** Returns the handler for a file, or null if there is no such file. */
     public @Nullable PageHandler file(String name) {
         return NAME.matcher(name).matches() && AppFiles.class.getResource("app/" + name) != null
-                ? (request, answer) -> serve(name, request, answer)
+                ? (request, response) -> serve(name, request, response)
                 : null;
     }
 
-    private void serve(String name, PageRequest request, Consumer<Page> answer) {
+    private void serve(String name, PageRequest request, Consumer<Page> response) {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-            answer.accept(Page.onlyAllowed("GET"));
+            response.accept(Page.onlyAllowed("GET"));
             return;
         }
         Page page = known.get(name);
         if (page != null) {
-            answer.accept(page);
+            response.accept(page);
         } else {
-            Thread.ofVirtual().name("console-file").start(() -> answer.accept(read(name)));
+            Thread.ofVirtual().name("console-file").start(() -> response.accept(read(name)));
         }
     }
 

@@ -31,14 +31,14 @@ public record Guard(PageHandler handler) implements PageHandler {
     }
 
     @Override
-    public void serve(PageRequest request, Consumer<Page> answer) {
+    public void serve(PageRequest request, Consumer<Page> response) {
         // Only browsers send Sec-Fetch-Site, and only on connections that they consider secure.
         String site = request.headers().apply("sec-fetch-site");
         boolean foreign = site != null && !site.equals("same-origin");
         if (foreign || request.headers().apply(HEADER) == null) {
-            answer.accept(Page.error(403, "only the console may use this endpoint: open /console/"));
+            response.accept(Page.error(403, "only the console may use this endpoint: open /console/"));
         } else {
-            handler.serve(request, answer);
+            handler.serve(request, response);
         }
     }
 }

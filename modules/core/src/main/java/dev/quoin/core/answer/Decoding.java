@@ -15,7 +15,7 @@ public final class Decoding {
         try {
             return parsing.run();
         } catch (InvalidProtocolBufferException e) {
-            throw Answers.undecodable(e);
+            throw CallResponses.undecodable(e);
         }
     }
 

@@ -12,12 +12,12 @@ public final class EndedStream implements CallListener {
     private EndedStream() {}
 
     public static CallListener with(Call call, EtcdError error) {
-        Answers.fail(call, error);
+        CallResponses.fail(call, error);
         return INSTANCE;
     }
 
     public static CallListener with(Call call, RequestException refusal) {
-        Answers.fail(call, refusal);
+        CallResponses.fail(call, refusal);
         return INSTANCE;
     }
 

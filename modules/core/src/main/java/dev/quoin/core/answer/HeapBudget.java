@@ -5,26 +5,26 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A shared heap limit for responses that are assembled on the heap, such as sorted ranges. Thread-safe. */
 public final class HeapBudget {
-    private final long most;
-    private final AtomicLong taken = new AtomicLong();
+    private final long max;
+    private final AtomicLong totalReserved = new AtomicLong();
 
-    /** Creates a budget of {@code most} bytes. */
-    public HeapBudget(long most) {
-        this.most = most;
+    /** Creates a budget of {@code max} bytes. */
+    public HeapBudget(long max) {
+        this.max = max;
     }
 
     /** The memory reserved for one response. Used by one thread at a time. */
-    public final class Share implements AutoCloseable {
-        private long mine;
+    public final class Reservation implements AutoCloseable {
+        private long reserved;
 
         /**
          * Reserves more bytes.
          *
          * @throws RequestException if the budget is exceeded
          */
-        public void take(long bytes) {
-            mine += bytes;
-            if (taken.addAndGet(bytes) > most) {
+        public void reserve(long bytes) {
+            reserved += bytes;
+            if (totalReserved.addAndGet(bytes) > max) {
                 throw new RequestException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
             }
         }
@@ -33,15 +33,15 @@ public final class HeapBudget {
         @Override
         public void close() {
             // Most responses reserve nothing, so avoid contention on the shared counter.
-            if (mine != 0) {
-                taken.addAndGet(-mine);
-                mine = 0;
+            if (reserved != 0) {
+                totalReserved.addAndGet(-reserved);
+                reserved = 0;
             }
         }
     }
 
     /** Returns an empty reservation for one response. */
-    public Share share() {
-        return new Share();
+    public Reservation newReservation() {
+        return new Reservation();
     }
 }

@@ -43,7 +43,7 @@ import java.util.List;
  * a {@link ResponseLimit}.
  */
 public final class Applier implements StateMachine {
-    private static final String LAST_WITH_FORMER_REQUESTS = "3.5.0";
+    private static final String LAST_VERSION_WITH_V2_REQUESTS = "3.5.0";
 
     private final ReplaceableBackend backend;
     private final Store store;
@@ -59,10 +59,10 @@ public final class Applier implements StateMachine {
     private volatile long appliedBytes;
     private volatile boolean installing;
     private final Envelope envelope = new Envelope();
-    private final List<Answer> answers = new ArrayList<>();
+    private final List<PendingResponse> pendingResponses = new ArrayList<>();
 
-    /** The size of the responses in {@link #answers}. */
-    private long answerBytes;
+    /** The size of the responses in {@link #pendingResponses}. */
+    private long pendingResponseBytes;
 
     /** Creates a state machine in which one response may use {@code responseBytes} of the heap. */
     public Applier(
@@ -123,11 +123,11 @@ public final class Applier implements StateMachine {
                     applyOne(txn, entry);
                 }
                 // Advance these last: parts of a large request commit with the previous entry's index and term.
-                note(txn, entry.term());
+                recordTerm(txn, entry.term());
                 txn.applied(entry.index());
-            } while (next < entries.size() && !txn.isFull(answerBytes));
+            } while (next < entries.size() && !txn.isFull(pendingResponseBytes));
         } catch (RuntimeException | Error e) {
-            answers.clear();
+            pendingResponses.clear();
             store.rollback(txn);
             throw e;
         }
@@ -151,9 +151,9 @@ public final class Applier implements StateMachine {
     private void committed(List<RevisionEvents> revisions, long index) {
         listener.committed(revisions);
         listener.applied(index);
-        answers.forEach(answer -> answer.waiter.done(answer.outcome));
-        answers.clear();
-        answerBytes = 0;
+        pendingResponses.forEach(reply -> reply.waiter.done(reply.outcome));
+        pendingResponses.clear();
+        pendingResponseBytes = 0;
     }
 
     @Override
@@ -166,7 +166,7 @@ public final class Applier implements StateMachine {
         return appliedBytes;
     }
 
-    private void note(StoreTxn txn, long entryTerm) {
+    private void recordTerm(StoreTxn txn, long entryTerm) {
         if (entryTerm != term) {
             term = entryTerm;
             txn.term(entryTerm);
@@ -174,7 +174,7 @@ public final class Applier implements StateMachine {
     }
 
     private void applyOne(StoreTxn txn, Entry entry) {
-        byte[] command = LoggedRequests.modern(entry.command());
+        byte[] command = LoggedRequests.toV3(entry.command());
         if (command.length == 0) {
             return;
         }
@@ -183,10 +183,10 @@ public final class Applier implements StateMachine {
         ResponseLimit limit = new ResponseLimit(responses, waiter != null);
         Outcome outcome = outcome(txn, entry.index(), limit);
         if (recorder.isOn()) {
-            recorder.carriedOut(entry.index(), envelope.operation(), command, txn.revision(), outcome);
+            recorder.applied(entry.index(), envelope.operation(), command, txn.revision(), outcome);
         }
         txn.endRequest();
-        times.carriedOut(entry, envelope.operation(), outcome.error() == null);
+        times.applied(entry, envelope.operation(), outcome.error() == null);
         byte[] mark = envelope.mark();
         if (mark != null) {
             times.marked(mark, waiter != null);
@@ -194,8 +194,8 @@ public final class Applier implements StateMachine {
         if (waiter != null) {
             Outcome sent = limit.omitsRecords() ? Outcome.responseTooLarge(txn.revision()) : outcome;
             byte[] response = sent.response();
-            answerBytes += response == null ? 0 : response.length;
-            answers.add(new Answer(waiter, sent));
+            pendingResponseBytes += response == null ? 0 : response.length;
+            pendingResponses.add(new PendingResponse(waiter, sent));
         }
     }
 
@@ -210,7 +210,7 @@ public final class Applier implements StateMachine {
     @Override
     public String applyChange(long index, long entryTerm, MemberChange change, Membership after) {
         StoreTxn txn = store.begin();
-        note(txn, entryTerm);
+        recordTerm(txn, entryTerm);
         MemberVeto veto = changes.apply(txn, change);
         if (veto == null) {
             ClusterTable.configuration(txn.tables(), after);
@@ -226,7 +226,7 @@ public final class Applier implements StateMachine {
     @Override
     public void applyMembership(long index, long entryTerm, Membership after) {
         StoreTxn txn = store.begin();
-        note(txn, entryTerm);
+        recordTerm(txn, entryTerm);
         ClusterTable.configuration(txn.tables(), after);
         store.commit(txn, index);
         listener.applied(index);
@@ -248,14 +248,14 @@ public final class Applier implements StateMachine {
      */
     @Override
     public byte[] commandForEtcd(byte[] command, long member) {
-        if (!LoggedRequests.isFormer(command) || LoggedRequests.publishes(command, member)) {
+        if (!LoggedRequests.isV2(command) || LoggedRequests.publishes(command, member)) {
             return command;
         }
         try (StoreView view = store.openView()) {
             String agreed = ClusterTable.version(view.backend());
-            return agreed == null || !ClusterVersion.isAbove(agreed, LAST_WITH_FORMER_REQUESTS)
+            return agreed == null || !ClusterVersion.isAbove(agreed, LAST_VERSION_WITH_V2_REQUESTS)
                     ? command
-                    : LoggedRequests.modern(command);
+                    : LoggedRequests.toV3(command);
         }
     }
 
@@ -299,5 +299,5 @@ public final class Applier implements StateMachine {
         listener.leaderChanged(term, leaderId);
     }
 
-    private record Answer(Waiter waiter, Outcome outcome) {}
+    private record PendingResponse(Waiter waiter, Outcome outcome) {}
 }

@@ -7,7 +7,7 @@ import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
 import dev.quoin.api.trace.Tracing;
 import dev.quoin.core.inspect.RequestText;
-import dev.quoin.core.trace.AppliedMarks;
+import dev.quoin.core.trace.TracedRequests;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,9 +28,9 @@ public final class ApplyTimes {
     private final Map<Integer, Meters.Histogram> succeeded = new HashMap<>();
     private final Map<Integer, Meters.Histogram> failed = new HashMap<>();
     private final Meters.Histogram applyStage;
-    private final Meters.Histogram answerStage;
+    private final Meters.Histogram responseStage;
     private final Meters.Counter slow;
-    private final AppliedMarks marks;
+    private final TracedRequests marks;
     private long begun;
     private long mark;
     private long committing;
@@ -44,12 +44,12 @@ public final class ApplyTimes {
      * @param tracing receives the times of traced requests; null if tracing is off
      */
     public ApplyTimes(Host host, Duration slow, @Nullable Tracing tracing) {
-        marks = new AppliedMarks(tracing);
+        marks = new TracedRequests(tracing);
         clock = host.clock();
         meters = host.meters();
         slowNanos = slow.toNanos();
         applyStage = stage("apply");
-        answerStage = stage("answer");
+        responseStage = stage("answer");
         this.slow = meters.counter(
                 "etcd_server_slow_apply_total",
                 "The total number of slow apply requests (likely overloaded from slow disk).");
@@ -70,7 +70,7 @@ public final class ApplyTimes {
     }
 
     /** Records that one request of the batch was applied. */
-    void carriedOut(Entry entry, int operation, boolean success) {
+    void applied(Entry entry, int operation, boolean success) {
         long now = clock.nanoTime();
         long nanos = now - mark;
         mark = now;
@@ -82,24 +82,24 @@ public final class ApplyTimes {
     }
 
     /** Records that the last applied request is traced. */
-    void marked(byte[] mark, boolean isAnswered) {
-        marks.add(mark, isAnswered);
+    void marked(byte[] mark, boolean sendsResponse) {
+        marks.add(mark, sendsResponse);
     }
 
     private Meters.Histogram histogram(int operation, boolean success) {
         Map<Integer, Meters.Histogram> histograms = success ? succeeded : failed;
-        Meters.Histogram there = histograms.get(operation);
-        if (there == null) {
-            there = meters.histogram(
+        Meters.Histogram existing = histograms.get(operation);
+        if (existing == null) {
+            existing = meters.histogram(
                     "etcd_server_apply_duration_seconds",
                     "The latency distributions of v2 apply called by backend.",
                     Meters.exponential(0.0001, 2, 20),
                     new Label("op", OperationNames.of(operation)),
                     new Label("success", Boolean.toString(success)),
                     new Label("version", "v3"));
-            histograms.put(operation, there);
+            histograms.put(operation, existing);
         }
-        return there;
+        return existing;
     }
 
     /** Records that the batch is committed. */
@@ -113,16 +113,16 @@ public final class ApplyTimes {
     /** Records that all responses of the batch were sent. */
     void end(int requests) {
         long now = clock.nanoTime();
-        answerStage.observeNanos(now - mark);
-        marks.tell(begun, mark, now);
+        responseStage.observeNanos(now - mark);
+        marks.report(begun, mark, now);
         if (now - begun > slowNanos) {
             slow.increment();
-            tellSlow(now, requests);
+            logSlowBatch(now, requests);
         }
         slowest = null;
     }
 
-    private void tellSlow(long now, int requests) {
+    private void logSlowBatch(long now, int requests) {
         Entry named = slowest;
         if (named != null) {
             LOG.atWarn()

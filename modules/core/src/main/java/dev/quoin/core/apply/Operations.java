@@ -10,7 +10,7 @@ import dev.quoin.core.auth.state.LiveRules;
 import dev.quoin.core.cluster.AlarmGate;
 import dev.quoin.core.cluster.Alarms;
 import dev.quoin.core.cluster.ClusterTable;
-import dev.quoin.core.cluster.LifeField;
+import dev.quoin.core.cluster.DirectoryIdField;
 import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.kv.KeyWrites;
 import dev.quoin.core.kv.KvCounts;
@@ -60,9 +60,9 @@ public final class Operations {
     private final Store store;
     private final LiveRules rules;
     private final AuthOperations auth;
-    private final StateRules etcds;
+    private final StateRules stateRules;
     private final LongConsumer compacting;
-    private AlarmGate capacity;
+    private AlarmGate alarmGate;
     private final KeyWrites keys;
     private final KvCounts counts;
     private final PutCommand put = new PutCommand();
@@ -70,7 +70,7 @@ public final class Operations {
     /**
      * Creates the operations.
      *
-     * @param etcds the version of the state machine rules that is in force
+     * @param stateRules the version of the state machine rules that is in force
      * @param compacting called before each compaction, unless its revision is in the uncommitted batch
      */
     public Operations(
@@ -80,9 +80,9 @@ public final class Operations {
             KvCounts counts,
             LiveRules rules,
             AuthOperations auth,
-            StateRules etcds,
+            StateRules stateRules,
             LongConsumer compacting) {
-        this.etcds = etcds;
+        this.stateRules = stateRules;
         this.compacting = compacting;
         this.counts = counts;
         this.keys = new KeyWrites((view, lease) -> LeaseTable.find(view.backend(), lease) != null, counts);
@@ -92,31 +92,31 @@ public final class Operations {
         this.leases = leases;
         this.alarms = new Alarms(headers);
         this.store = store;
-        this.capacity = AlarmGate.of(store);
+        this.alarmGate = AlarmGate.of(store);
     }
 
     /** Reloads the state that is cached in memory. */
     void stateReplaced() {
-        capacity = AlarmGate.of(store);
+        alarmGate = AlarmGate.of(store);
         try (StoreView view = store.openView()) {
             rules.reload(view.backend());
-            etcds.reload(view.backend());
+            stateRules.reload(view.backend());
         }
     }
 
     /**
      * Applies an operation.
      *
-     * @param asked the operation and its caller, as stored in the log
+     * @param envelope the operation and its caller, as stored in the log
      * @param index the entry's index in the log
      * @param limit bounds the stored records in the response
      * @throws dev.quoin.core.answer.RequestException if the request fails; the state is then unchanged
      */
-    byte[] run(StoreTxn txn, Envelope asked, long index, ResponseLimit limit) {
-        ByteBuffer request = asked.content();
-        Access access = new Access(rules.now(), asked.caller());
+    byte[] run(StoreTxn txn, Envelope envelope, long index, ResponseLimit limit) {
+        ByteBuffer request = envelope.content();
+        Access access = new Access(rules.now(), envelope.caller());
         try {
-            return switch (asked.operation()) {
+            return switch (envelope.operation()) {
                 case InternalRaftRequest.PUT_FIELD_NUMBER -> put(txn, access, request, limit);
                 case InternalRaftRequest.TXN_FIELD_NUMBER -> txn(txn, access, TxnDecoding.parse(request), limit);
                 case InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER ->
@@ -135,9 +135,9 @@ public final class Operations {
                 case InternalRaftRequest.DOWNGRADE_INFO_SET_FIELD_NUMBER ->
                     setDowngrade(txn, DowngradeInfoSetRequest.parseFrom(request));
                 default ->
-                    AuthOperations.isOne(asked.operation())
-                            ? auth.run(txn, asked.operation(), request, asked.caller(), loginIndex(index))
-                            : unknown(asked.operation());
+                    AuthOperations.isAuthOperation(envelope.operation())
+                            ? auth.run(txn, envelope.operation(), request, envelope.caller(), loginIndex(index))
+                            : unknown(envelope.operation());
             };
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a committed request cannot be decoded", e);
@@ -145,8 +145,8 @@ public final class Operations {
     }
 
     private byte[] put(StoreTxn txn, Access access, ByteBuffer request, ResponseLimit limit) {
-        capacity.requireSound();
-        capacity.require();
+        alarmGate.requireNotCorrupt();
+        alarmGate.requireSpace();
         put.read(request);
         if (rules.now().enabled()) {
             RequestRules.put(access, put.key(), put.lease(), put.prevKv(), keysIn(txn));
@@ -162,7 +162,7 @@ public final class Operations {
     }
 
     private byte[] delete(StoreTxn txn, Access access, DeleteRangeRequest request, ResponseLimit limit) {
-        capacity.requireSound();
+        alarmGate.requireNotCorrupt();
         KeyRange range = KeyRange.of(
                 request.getKey().toByteArray(), request.getRangeEnd().toByteArray());
         RequestRules.delete(access, range, request.getPrevKv());
@@ -171,8 +171,8 @@ public final class Operations {
     }
 
     private byte[] txn(StoreTxn txn, Access access, TxnRequest request, ResponseLimit limit) {
-        capacity.requireSound();
-        capacity.requireFor(request);
+        alarmGate.requireNotCorrupt();
+        alarmGate.requireSpaceFor(request);
         if (rules.now().enabled()) {
             RequestRules.txn(access, request, keysIn(txn));
         }
@@ -182,13 +182,13 @@ public final class Operations {
 
     /** Returns the log index to embed in a simple token. */
     private long loginIndex(long index) {
-        return etcds.areEtcds() ? index - 1 : index;
+        return stateRules.isEtcdCompatible() ? index - 1 : index;
     }
 
     private byte[] compact(StoreTxn txn, CompactionRequest request) {
-        capacity.requireSound();
+        alarmGate.requireNotCorrupt();
         long upTo = request.getRevision();
-        if (etcds.areEtcds() && upTo > txn.compacted() && upTo <= store.revision()) {
+        if (stateRules.isEtcdCompatible() && upTo > txn.compacted() && upTo <= store.revision()) {
             compacting.accept(upTo);
         }
         txn.compact(upTo);
@@ -199,8 +199,8 @@ public final class Operations {
     }
 
     private byte[] grant(StoreTxn txn, LeaseGrantRequest request) {
-        capacity.requireSound();
-        capacity.require();
+        alarmGate.requireNotCorrupt();
+        alarmGate.requireSpace();
         long ttl = leases.grant(txn, request.getID(), request.getTTL());
         return LeaseGrantResponse.newBuilder()
                 .setHeader(headers.message(txn.revision()))
@@ -211,7 +211,7 @@ public final class Operations {
     }
 
     private byte[] revoke(StoreTxn txn, Access access, LeaseRevokeRequest request) {
-        capacity.requireSound();
+        alarmGate.requireNotCorrupt();
         RequestRules.lease(access, request.getID(), keysIn(txn));
         leases.revoke(txn, request.getID());
         return LeaseRevokeResponse.newBuilder()
@@ -230,20 +230,20 @@ public final class Operations {
 
     private byte[] alarm(StoreTxn txn, AlarmRequest request) {
         byte[] response = alarms.apply(txn, request);
-        capacity.look(txn);
+        alarmGate.reload(txn);
         return response;
     }
 
     private static byte[] setAttributes(StoreTxn txn, ClusterMemberAttrSetRequest request) {
         long id = request.getMemberID();
         Member member = ClusterTable.member(txn.backend(), id);
-        long known = ClusterTable.life(txn.backend(), id);
-        long life = LifeField.of(request);
-        if (member != null && known != 0 && known != life) {
+        long known = ClusterTable.directoryId(txn.backend(), id);
+        long directoryId = DirectoryIdField.of(request);
+        if (member != null && known != 0 && known != directoryId) {
             LOG.warn("ignoring attributes of member {}: its data directory ID has changed", Long.toHexString(id));
         } else if (member != null) {
-            if (life != 0) {
-                ClusterTable.life(txn.tables(), id, life);
+            if (directoryId != 0) {
+                ClusterTable.directoryId(txn.tables(), id, directoryId);
             }
             ClusterTable.put(
                     txn.tables(),
@@ -258,7 +258,7 @@ public final class Operations {
 
     private byte[] setVersion(StoreTxn txn, ClusterVersionSetRequest request) {
         ClusterTable.version(txn.tables(), request.getVer());
-        etcds.apply(txn.tables(), request);
+        stateRules.apply(txn.tables(), request);
         return Keys.EMPTY;
     }
 

@@ -7,5 +7,5 @@ public interface AuditHook {
     AuditHook NONE = record -> {};
 
     /** Called when a call has ended, before its response is sent, and when a watch is created or refused. */
-    void heard(AuditRecord record);
+    void onAudit(AuditRecord record);
 }

@@ -47,7 +47,7 @@ final class AuditTrail implements CallObserver {
     public void ended(StatusCode code, String text, long atNanos, long nanos) {
         // If this member had not applied the login when the call began, it recognizes the token by now.
         Caller known = caller == null ? caller() : caller;
-        hook.heard(new AuditRecord(
+        hook.onAudit(new AuditRecord(
                 known == null ? Caller.ANONYMOUS : known,
                 call.remoteAddress(),
                 trails.method(),

@@ -32,8 +32,8 @@ final class AuditedFields {
     }
 
     /** Declares two fields as the first key and the exclusive end of a range. */
-    AuditedFields range(int first, int behind) {
-        end = behind;
+    AuditedFields range(int first, int endField) {
+        end = endField;
         return key(first);
     }
 

@@ -34,7 +34,7 @@ public final class AuditedWatches implements WatchRules {
     @Override
     public @Nullable String refusal(Call call, KeyRange range) {
         String refusal = rules.refusal(call, range);
-        hook.heard(new AuditRecord(
+        hook.onAudit(new AuditRecord(
                 caller(call),
                 call.remoteAddress(),
                 MethodNames.of(EtcdMethods.WATCH),

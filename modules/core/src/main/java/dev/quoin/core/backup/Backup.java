@@ -67,13 +67,13 @@ public final class Backup implements AutoCloseable {
         if (ended) {
             return null;
         }
-        ByteBuffer piece = file.next();
-        if (piece == null) {
+        ByteBuffer chunk = file.next();
+        if (chunk == null) {
             ended = true;
             return ByteBuffer.wrap(digest.digest());
         }
-        digest.update(piece.duplicate());
-        return piece;
+        digest.update(chunk.duplicate());
+        return chunk;
     }
 
     static MessageDigest sha256() {

@@ -29,7 +29,7 @@ final class EtcdBuckets {
     static final byte[] FINISHED_COMPACT = name("finishedCompactRev");
 
     /** In {@link #META}, only in files that Quoin wrote: the data directory IDs. etcd ignores it. */
-    static final byte[] LIVES = name("quoinLives");
+    static final byte[] DIRECTORY_IDS = name("quoinLives");
 
     /** In {@link #CLUSTER}: the cluster version, as text. */
     static final byte[] CLUSTER_VERSION = name("clusterVersion");

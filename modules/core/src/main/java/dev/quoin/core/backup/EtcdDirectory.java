@@ -139,7 +139,7 @@ public final class EtcdDirectory implements Closeable {
      * @param configuration the Raft configuration at {@link #index}
      */
     public LogSeed seed(Membership configuration) throws IOException {
-        Map<Long, Long> lives = database.lives();
+        Map<Long, Long> directoryIds = database.directoryIds();
         HardState state = log.state();
         Iterator<dev.quoin.protocol.raft.Entry> entries = log.entriesAfter(index);
         return new LogSeed(
@@ -155,7 +155,7 @@ public final class EtcdDirectory implements Closeable {
 
                     @Override
                     public LoggedEntry next() {
-                        return EtcdEntries.fromEtcd(entries.next(), lives);
+                        return EtcdEntries.fromEtcd(entries.next(), directoryIds);
                     }
                 });
     }

@@ -30,10 +30,10 @@ final class EtcdEntries {
     /**
      * Converts an entry from etcd's format.
      *
-     * @param lives the data directory IDs stored in the database
+     * @param directoryIds the data directory IDs stored in the database
      * @throws IllegalArgumentException naming the entry that cannot be decoded
      */
-    static LoggedEntry fromEtcd(Entry entry, Map<Long, Long> lives) {
+    static LoggedEntry fromEtcd(Entry entry, Map<Long, Long> directoryIds) {
         try {
             return switch (entry.getType()) {
                 case EntryNormal ->
@@ -41,7 +41,7 @@ final class EtcdEntries {
                             entry,
                             Kind.COMMAND,
                             List.of(),
-                            DirectoryLives.of(V2Requests.modern(entry.getData()), lives)
+                            DirectoryIds.of(V2Requests.toV3(entry.getData()), directoryIds)
                                     .toByteArray());
                 case EntryConfChange -> {
                     ConfChange change = ConfChange.parseFrom(entry.getData());
@@ -144,7 +144,7 @@ final class EtcdEntries {
     }
 
     private static ByteString request(byte[] logged, String version) throws InvalidProtocolBufferException {
-        byte[] command = logged.length == 0 ? logged : LoggedRequests.modern(logged);
+        byte[] command = logged.length == 0 ? logged : LoggedRequests.toV3(logged);
         InternalRaftRequest request = InternalRaftRequest.parseFrom(command);
         if (!request.hasClusterVersionSet()
                 || !ClusterVersion.isAbove(request.getClusterVersionSet().getVer(), version)) {

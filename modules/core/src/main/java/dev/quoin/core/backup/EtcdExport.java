@@ -49,19 +49,19 @@ public final class EtcdExport {
     /**
      * The member whose data is exported.
      *
-     * @param life the data directory ID, or 0 if there is none
+     * @param directoryId the data directory ID, or 0 if there is none
      */
-    public record Owner(MemberIdentity identity, long life) {}
+    public record Owner(MemberIdentity identity, long directoryId) {}
 
     /**
      * Writes a data directory.
      *
-     * @param folder the empty target directory
+     * @param directory the empty target directory
      * @param version the lowest etcd version that must be able to start from it, such as 3.6.0
      * @param progress receives the bytes written and the total size
      */
     public static void run(
-            StorageBackend backend, LogReader log, Owner owner, Path folder, String version, Progress progress)
+            StorageBackend backend, LogReader log, Owner owner, Path directory, String version, Progress progress)
             throws IOException {
         Store.Pinned pinned = Store.open(backend).pin();
         try (StoreView view = pinned.view()) {
@@ -70,8 +70,8 @@ public final class EtcdExport {
                 throw new IOException(conflict);
             }
             EtcdExport export = new EtcdExport(pinned, log, owner, version);
-            Path snap = Files.createDirectories(folder.resolve("member").resolve("snap"));
-            Path wal = Files.createDirectories(folder.resolve("member").resolve("wal"));
+            Path snap = Files.createDirectories(directory.resolve("member").resolve("snap"));
+            Path wal = Files.createDirectories(directory.resolve("member").resolve("wal"));
             export.database(snap.resolve("db"), progress);
             if (export.position.index() > 0) {
                 export.snapshot(snap);
@@ -87,15 +87,15 @@ public final class EtcdExport {
     }
 
     private void database(Path file, Progress progress) throws IOException {
-        byte[] lives = DirectoryLives.row(view.backend(), owner.identity().memberId(), owner.life());
+        byte[] directoryIds = DirectoryIds.row(view.backend(), owner.identity().memberId(), owner.directoryId());
         try (BboltStream stream = new BboltStream(
-                        new EtcdView(view, position, version).lives(lives).buckets());
+                        new EtcdView(view, position, version).directoryIds(directoryIds).buckets());
                 FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             long written = 0;
-            for (ByteBuffer piece = stream.next(); piece != null; piece = stream.next()) {
-                written += piece.remaining();
-                while (piece.hasRemaining()) {
-                    out.write(piece);
+            for (ByteBuffer chunk = stream.next(); chunk != null; chunk = stream.next()) {
+                written += chunk.remaining();
+                while (chunk.hasRemaining()) {
+                    out.write(chunk);
                 }
                 progress.at(written, stream.size());
             }

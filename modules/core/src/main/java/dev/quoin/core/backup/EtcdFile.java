@@ -169,12 +169,12 @@ public final class EtcdFile implements Closeable {
     }
 
     /** Returns the members' data directory IDs. Empty unless the file was exported from Quoin. */
-    Map<Long, Long> lives() throws IOException {
-        byte[] row = required(EtcdBuckets.META).get(EtcdBuckets.LIVES);
+    Map<Long, Long> directoryIds() throws IOException {
+        byte[] row = required(EtcdBuckets.META).get(EtcdBuckets.DIRECTORY_IDS);
         try {
-            return row == null ? Map.of() : DirectoryLives.read(row);
+            return row == null ? Map.of() : DirectoryIds.read(row);
         } catch (IllegalArgumentException e) {
-            throw damaged(EtcdBuckets.META, ByteBuffer.wrap(EtcdBuckets.LIVES), String.valueOf(e.getMessage()));
+            throw damaged(EtcdBuckets.META, ByteBuffer.wrap(EtcdBuckets.DIRECTORY_IDS), String.valueOf(e.getMessage()));
         }
     }
 

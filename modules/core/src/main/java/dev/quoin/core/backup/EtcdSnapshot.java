@@ -25,13 +25,13 @@ public final class EtcdSnapshot implements SnapshotSource {
      * and an older etcd member may already have joined during a rollback from Quoin. Every receiver therefore gets the
      * lowest version that can share a cluster. The leader later sends the actual version to members that support it.
      */
-    private static final String MOST = "3.5.0";
+    private static final String MAX_CLUSTER_VERSION = "3.5.0";
 
     private final SnapshotMeta meta;
     private final StoreView view;
     private final @Nullable String version;
     private final BboltStream file;
-    private @Nullable ByteBuffer piece;
+    private @Nullable ByteBuffer chunk;
     private boolean open = true;
 
     /** Creates a snapshot that takes ownership of the view. */
@@ -45,7 +45,7 @@ public final class EtcdSnapshot implements SnapshotSource {
 
     private static @Nullable String version(StoreView view) {
         String agreed = ClusterTable.version(view.backend());
-        return agreed != null && ClusterVersion.isAbove(agreed, MOST) ? MOST : agreed;
+        return agreed != null && ClusterVersion.isAbove(agreed, MAX_CLUSTER_VERSION) ? MAX_CLUSTER_VERSION : agreed;
     }
 
     /**
@@ -75,8 +75,8 @@ public final class EtcdSnapshot implements SnapshotSource {
     public int read(ByteBuffer target) {
         int before = target.remaining();
         while (target.hasRemaining()) {
-            ByteBuffer next = piece == null || !piece.hasRemaining() ? file.next() : piece;
-            piece = next;
+            ByteBuffer next = chunk == null || !chunk.hasRemaining() ? file.next() : chunk;
+            chunk = next;
             if (next == null) {
                 break;
             }

@@ -22,7 +22,7 @@ final class EtcdView {
     private final ReadView view;
     private final Position position;
     private final @Nullable String version;
-    private byte[] lives = Keys.EMPTY;
+    private byte[] directoryIds = Keys.EMPTY;
 
     /**
      * The store's position in the log.
@@ -45,8 +45,8 @@ final class EtcdView {
     }
 
     /** Adds the data directory IDs, for a member that may be imported again. */
-    EtcdView lives(byte[] row) {
-        lives = row;
+    EtcdView directoryIds(byte[] row) {
+        directoryIds = row;
         return this;
     }
 
@@ -110,8 +110,8 @@ final class EtcdView {
         if (version != null) {
             bucket.put(EtcdBuckets.STORAGE_VERSION, version.getBytes(US_ASCII));
         }
-        if (lives.length > 0) {
-            bucket.put(EtcdBuckets.LIVES, lives);
+        if (directoryIds.length > 0) {
+            bucket.put(EtcdBuckets.DIRECTORY_IDS, directoryIds);
         }
         // etcd finishes a scheduled compaction when it starts.
         if (store.compacted() > 0) {

@@ -16,15 +16,15 @@ public record FileHash(int hash, long revision, long compacted) {
     /**
      * Hashes the keys of a file.
      *
-     * @param asked the last revision to include, or 0 for all
+     * @param requested the last revision to include, or 0 for all
      * @throws IOException naming the file and the defect
      * @throws IllegalArgumentException if the revision is compacted or in the future
      */
-    public static FileHash of(EtcdFile file, long asked) throws IOException {
+    public static FileHash of(EtcdFile file, long requested) throws IOException {
         Long known = file.compacted();
         Walk walk = new Walk(file, known == null ? -1 : known);
         walk.findLast();
-        long revision = asked <= 0 ? walk.last : asked;
+        long revision = requested <= 0 ? walk.last : requested;
         if (revision < walk.compacted) {
             throw new IllegalArgumentException("mvcc: required revision has been compacted");
         }

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  */
 final class FileLocks {
     private static final Path LISTED = Path.of("/proc/locks");
-    private static final int PROCESS = 4;
-    private static final int PLACE = 5;
+    private static final int PID_COLUMN = 4;
+    private static final int INODE_COLUMN = 5;
 
     private FileLocks() {}
 
@@ -30,9 +30,9 @@ final class FileLocks {
         try (Stream<String> lines = Files.lines(LISTED)) {
             for (String line : (Iterable<String>) lines::iterator) {
                 String[] words = line.trim().split("\\s+");
-                if (words.length > PLACE && line.contains(" FLOCK ") && words[PLACE].endsWith(inode)) {
+                if (words.length > INODE_COLUMN && line.contains(" FLOCK ") && words[INODE_COLUMN].endsWith(inode)) {
                     throw new IOException(
-                            file + ": is in use by process " + words[PROCESS] + ", expected a stopped etcd");
+                            file + ": is in use by process " + words[PID_COLUMN] + ", expected a stopped etcd");
                 }
             }
         }

@@ -25,7 +25,7 @@ final class KeyBucket implements BucketSource {
         Measure measure = new Measure();
         measure.heads();
         measure.history();
-        measure.overtaken();
+        measure.deletedPut();
         if (RevisionBump.read(view.backend()) != RevisionBump.NONE) {
             measure.add(RevisionKey.SIZE, 0);
         }
@@ -84,9 +84,9 @@ final class KeyBucket implements BucketSource {
             });
         }
 
-        void overtaken() {
+        void deletedPut() {
             sweep(Tables.LOG, (key, value) -> {
-                if (LogRow.isOvertaken(value)) {
+                if (LogRow.hasDeletedPut(value)) {
                     add(RevisionKey.SIZE, value.remaining());
                 }
             });

@@ -49,7 +49,7 @@ final class KeyRows implements Rows {
                     return false;
                 }
                 on = changes.load(journal);
-            } else if (change.overtaken() == null || change.row().revision() > view.compacted()) {
+            } else if (change.deletedPut() == null || change.row().revision() > view.compacted()) {
                 // As in etcd, a compaction removes a superseded version, although the row that holds it remains.
                 show(change);
                 return true;
@@ -65,13 +65,13 @@ final class KeyRows implements Rows {
 
     private void show(Change change) {
         LogRow row = change.row();
-        LogRow.Overtaken overtaken = change.overtaken();
+        LogRow.DeletedPut deletedPut = change.deletedPut();
         boolean tombstone = change.isDeletion();
         key = ByteBuffer.wrap(new RevisionKey(row.revision(), change.sub(), tombstone).encode());
         if (tombstone) {
             value = ByteBuffer.wrap(KvRecord.encodeTombstone(row.key(), 0));
         } else {
-            value = overtaken != null ? ByteBuffer.wrap(overtaken.record()) : version(row);
+            value = deletedPut != null ? ByteBuffer.wrap(deletedPut.record()) : version(row);
         }
     }
 

@@ -12,13 +12,13 @@ final class LeaseCodec {
     private static final int ID = 1;
     private static final int TTL = 2;
     private static final int REMAINING = 3;
-    private static final int MOST = 3 * (1 + Wire.MAX_VARINT);
+    private static final int MAX_BYTES = 3 * (1 + Wire.MAX_VARINT);
 
     private LeaseCodec() {}
 
     /** Converts a table row to etcd's lease message. */
     static ByteBuffer toEtcd(ByteBuffer key, ByteBuffer row) {
-        ByteBuffer message = ByteBuffer.allocate(MOST);
+        ByteBuffer message = ByteBuffer.allocate(MAX_BYTES);
         put(message, ID, key.getLong(key.position()));
         put(message, TTL, row.getLong(row.position()));
         put(message, REMAINING, row.getLong(row.position() + Long.BYTES));

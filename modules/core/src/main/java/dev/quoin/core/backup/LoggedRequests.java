@@ -18,14 +18,14 @@ public final class LoggedRequests {
     private LoggedRequests() {}
 
     /** Returns true for a v2 request. */
-    public static boolean isFormer(byte[] command) {
+    public static boolean isV2(byte[] command) {
         return command[0] == ID || command[0] == METHOD;
     }
 
     /** Returns true if the request publishes the name and client URLs of the given member. */
     public static boolean publishes(byte[] command, long member) {
         try {
-            InternalRaftRequest request = InternalRaftRequest.parseFrom(modern(command));
+            InternalRaftRequest request = InternalRaftRequest.parseFrom(toV3(command));
             return request.hasClusterMemberAttrSet()
                     && request.getClusterMemberAttrSet().getMemberID() == member;
         } catch (InvalidProtocolBufferException e) {
@@ -34,12 +34,12 @@ public final class LoggedRequests {
     }
 
     /** Returns the request in v3 format, translating it if necessary. */
-    public static byte[] modern(byte[] command) {
-        if (!isFormer(command)) {
+    public static byte[] toV3(byte[] command) {
+        if (!isV2(command)) {
             return command;
         }
         try {
-            ByteString translated = V2Requests.modern(ByteString.copyFrom(command));
+            ByteString translated = V2Requests.toV3(ByteString.copyFrom(command));
             return translated.isEmpty() ? NOTHING : translated.toByteArray();
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a committed request cannot be decoded", e);

@@ -8,15 +8,15 @@ final class LongMap {
 
     /** Returns the value of a key, or 0 if it is absent. */
     long get(long key) {
-        return values[place(key)];
+        return values[slot(key)];
     }
 
     void put(long key, long value) {
-        int at = place(key);
+        int at = slot(key);
         if (keys[at] == 0) {
             if (3L * (count + 1) > 2L * keys.length) {
                 grow();
-                at = place(key);
+                at = slot(key);
             }
             keys[at] = key;
             count++;
@@ -24,7 +24,7 @@ final class LongMap {
         values[at] = value;
     }
 
-    private int place(long key) {
+    private int slot(long key) {
         int at = (int) (key ^ key >>> 32) & keys.length - 1;
         while (keys[at] != 0 && keys[at] != key) {
             at = at + 1 & keys.length - 1;
@@ -39,7 +39,7 @@ final class LongMap {
         values = new long[2 * oldKeys.length];
         for (int i = 0; i < oldKeys.length; i++) {
             if (oldKeys[i] != 0) {
-                int at = place(oldKeys[i]);
+                int at = slot(oldKeys[i]);
                 keys[at] = oldKeys[i];
                 values[at] = oldValues[i];
             }

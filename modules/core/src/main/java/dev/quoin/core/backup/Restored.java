@@ -5,7 +5,7 @@ import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.SnapshotMeta;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.cluster.ClusterTable;
-import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.ImportMark;
 import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.store.Store;
@@ -30,7 +30,7 @@ public final class Restored {
      * @param progress receives the number of bytes read so far
      */
     public static void fill(
-            EtcdFile file, StorageBackend backend, FoundingMembers founders, long bumpRevision, LongConsumer progress)
+            EtcdFile file, StorageBackend backend, InitialMembers founders, long bumpRevision, LongConsumer progress)
             throws IOException {
         long index = founders.changes().size();
         Restorer.run(file, backend, new Restorer.Target(index, TERM, bumpRevision, founders.members()), progress);
@@ -40,7 +40,7 @@ public final class Restored {
      * Returns the log of a restored member. It starts after the additions of the founding members, so that a member
      * that joins later must receive a snapshot. With a log that starts at index 1, it would miss the restored state.
      */
-    public static LogSeed log(FoundingMembers founders) {
+    public static LogSeed log(InitialMembers founders) {
         Set<Long> voters = founders.members().stream().map(Member::getID).collect(Collectors.toSet());
         Membership all = new Membership(voters, Set.of(), Set.of(), Set.of(), false);
         SnapshotMeta state = new SnapshotMeta(voters.size(), TERM, all);
@@ -48,7 +48,7 @@ public final class Restored {
     }
 
     /** Returns an empty log for a member that keeps only its state and switches to another consensus engine. */
-    public static LogSeed goOn(StorageBackend backend) {
+    public static LogSeed emptyLog(StorageBackend backend) {
         Store.Pinned pinned = Store.open(backend).pin();
         try (StoreView view = pinned.view()) {
             long index = pinned.appliedIndex();

@@ -189,7 +189,7 @@ public final class Restorer {
         EtcdMembers stored = new EtcdMembers(file);
         Membership known = target.configuration();
         Membership configuration = known == null ? stored.configuration() : known;
-        file.lives().forEach((id, life) -> ClusterTable.life(loader.rows(2 * Long.BYTES), id, life));
+        file.directoryIds().forEach((id, directoryId) -> ClusterTable.directoryId(loader.rows(2 * Long.BYTES), id, directoryId));
         stored.removed(configuration).forEach(id -> ClusterTable.remove(loader.rows(Long.BYTES), id));
         file.rows(EtcdBuckets.CLUSTER, this::downgrade);
         write(stored.members(configuration), configuration);

@@ -35,7 +35,7 @@ final class V2Requests {
     private record V2(long id, String method, String path, String value) {}
 
     /** Returns the data of an entry as a v3 request, translating it if necessary. */
-    static ByteString modern(ByteString data) throws InvalidProtocolBufferException {
+    static ByteString toV3(ByteString data) throws InvalidProtocolBufferException {
         if (data.isEmpty()) {
             return data;
         }
@@ -48,29 +48,29 @@ final class V2Requests {
             if (!METHODS.contains(bare.method)) {
                 throw e;
             }
-            return modern(bare);
+            return toV3(bare);
         }
         List<ByteString> second = second(request.getUnknownFields());
         if (second.isEmpty()) {
             return data;
         }
         boolean bare = METHODS.contains(second.getFirst().toStringUtf8());
-        return modern(read(bare ? data : second.getFirst()));
+        return toV3(read(bare ? data : second.getFirst()));
     }
 
     private static List<ByteString> second(UnknownFieldSet unknown) {
         return unknown.getField(V2_FIELD).getLengthDelimitedList();
     }
 
-    private static ByteString modern(V2 request) {
+    private static ByteString toV3(V2 request) {
         Matcher member = ATTRIBUTES.matcher(request.path);
         if (!request.method.equals("PUT")) {
             return ByteString.EMPTY;
         }
-        InternalRaftRequest.Builder modern = InternalRaftRequest.newBuilder();
-        modern.getHeaderBuilder().setID(request.id);
+        InternalRaftRequest.Builder toV3 = InternalRaftRequest.newBuilder();
+        toV3.getHeaderBuilder().setID(request.id);
         if (request.path.equals(VERSION)) {
-            return modern.setClusterVersionSet(
+            return toV3.setClusterVersionSet(
                             ClusterVersionSetRequest.newBuilder().setVer(request.value))
                     .build()
                     .toByteString();
@@ -79,7 +79,7 @@ final class V2Requests {
             return ByteString.EMPTY;
         }
         Member attributes = EtcdJson.attributes(request.value.getBytes(UTF_8));
-        return modern.setClusterMemberAttrSet(ClusterMemberAttrSetRequest.newBuilder()
+        return toV3.setClusterMemberAttrSet(ClusterMemberAttrSetRequest.newBuilder()
                         .setMemberID(Long.parseUnsignedLong(member.group(1), 16))
                         .setMemberAttributes(Attributes.newBuilder()
                                 .setName(attributes.getName())

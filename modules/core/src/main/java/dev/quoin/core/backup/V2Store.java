@@ -25,9 +25,9 @@ final class V2Store {
 
     static byte[] of(ReadView view, long index, String version) {
         V2Store store = new V2Store(index);
-        store.folder("/1");
-        store.folder("/0/members");
-        store.folder("/0/removed_members");
+        store.directory("/1");
+        store.directory("/0/members");
+        store.directory("/0/removed_members");
         for (Member member : ClusterTable.members(view)) {
             String path = "/0/members/" + Long.toHexString(member.getID());
             store.value(path + "/raftAttributes", EtcdJson.raftAttributes(member));
@@ -61,7 +61,7 @@ final class V2Store {
         return node;
     }
 
-    private JsonObject folder(String path) {
+    private JsonObject directory(String path) {
         Deque<String> names = new ArrayDeque<>(List.of(path.substring(1).split("/")));
         JsonObject at = root;
         StringBuilder walked = new StringBuilder();
@@ -78,7 +78,7 @@ final class V2Store {
     }
 
     private void value(String path, String value) {
-        JsonObject leaf = folder(path);
+        JsonObject leaf = directory(path);
         leaf.addProperty("Value", value);
         leaf.add("Children", null);
     }

@@ -24,7 +24,7 @@ public interface CallObserver {
     default void received(ByteBuffer message) {}
 
     /** Returns the caller to record in the log with the call's request, possibly with a trace mark. */
-    default Caller asking(Caller caller) {
+    default Caller tagCaller(Caller caller) {
         return caller;
     }
 

@@ -18,13 +18,13 @@ public final class Caller {
 
     private final String username;
     private final long authRevision;
-    private final boolean vouchedFor;
+    private final boolean fromProvider;
     private final byte[] headerFields;
     private final byte @Nullable [] mark;
 
-    private Caller(String username, long authRevision, boolean vouchedFor, byte @Nullable [] mark) {
+    private Caller(String username, long authRevision, boolean fromProvider, byte @Nullable [] mark) {
         this.mark = mark;
-        this.vouchedFor = vouchedFor;
+        this.fromProvider = fromProvider;
         this.username = username;
         this.authRevision = authRevision;
         WireBuffer fields = new WireBuffer(username.length() + 16)
@@ -39,13 +39,13 @@ public final class Caller {
     }
 
     /** Returns a user named by an authentication provider's token. The user need not exist in this cluster. */
-    public static Caller vouchedFor(String username, long authRevision) {
+    public static Caller fromProvider(String username, long authRevision) {
         return new Caller(username, authRevision, true, null);
     }
 
     /** Returns a copy with a trace mark. */
     public Caller marked(byte[] with) {
-        return new Caller(username, authRevision, vouchedFor, with);
+        return new Caller(username, authRevision, fromProvider, with);
     }
 
     /** Returns the trace mark, or null. */
@@ -66,8 +66,8 @@ public final class Caller {
     /**
      * Returns true if an authentication provider's token names the user. Known only on the member that got the call.
      */
-    public boolean isVouchedFor() {
-        return vouchedFor;
+    public boolean isFromProvider() {
+        return fromProvider;
     }
 
     /** Returns true if the caller has a user name. */

@@ -6,7 +6,7 @@ import dev.quoin.api.transport.Call;
 @FunctionalInterface
 public interface Callers {
     /** Treats every call as anonymous. */
-    Callers NOBODY = call -> Caller.ANONYMOUS;
+    Callers ALWAYS_ANONYMOUS = call -> Caller.ANONYMOUS;
 
     /**
      * Returns the user of a call.

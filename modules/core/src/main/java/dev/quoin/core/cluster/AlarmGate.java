@@ -13,7 +13,7 @@ import dev.quoin.protocol.rpc.TxnRequest;
  * CORRUPT alarm. Alarms are replicated state, so all members reject the same requests. Used by the apply thread.
  */
 public final class AlarmGate {
-    private boolean exhausted;
+    private boolean noSpace;
     private boolean corrupt;
 
     private AlarmGate() {}
@@ -22,31 +22,31 @@ public final class AlarmGate {
     public static AlarmGate of(Store store) {
         AlarmGate capacity = new AlarmGate();
         try (StoreView view = store.openView()) {
-            capacity.look(view);
+            capacity.reload(view);
         }
         return capacity;
     }
 
     /** Reloads the alarms after they have changed. */
-    public void look(StoreView view) {
-        exhausted = !Alarms.list(view.backend(), AlarmType.NOSPACE).isEmpty();
+    public void reload(StoreView view) {
+        noSpace = !Alarms.list(view.backend(), AlarmType.NOSPACE).isEmpty();
         corrupt = !Alarms.list(view.backend(), AlarmType.CORRUPT).isEmpty();
     }
 
-    public void requireSound() {
+    public void requireNotCorrupt() {
         if (corrupt) {
             throw new RequestException(EtcdError.CORRUPT);
         }
     }
 
-    public void require() {
-        if (exhausted) {
+    public void requireSpace() {
+        if (noSpace) {
             throw new RequestException(EtcdError.NO_SPACE);
         }
     }
 
-    public void requireFor(TxnRequest request) {
-        if (exhausted && adds(request)) {
+    public void requireSpaceFor(TxnRequest request) {
+        if (noSpace && adds(request)) {
             throw new RequestException(EtcdError.NO_SPACE);
         }
     }

@@ -30,25 +30,25 @@ public final class Alarms {
 
     public byte[] apply(StoreTxn txn, AlarmRequest request) {
         AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(headers.message(txn.revision()));
-        AlarmMember asked = AlarmMember.newBuilder()
+        AlarmMember requested = AlarmMember.newBuilder()
                 .setMemberID(request.getMemberID())
                 .setAlarmValue(request.getAlarmValue())
                 .build();
-        byte[] row = row(asked);
+        byte[] row = row(requested);
         boolean raised = txn.backend().get(Tables.ALARM, row) != null;
         switch (request.getAction()) {
             case GET -> response.addAllAlarms(list(txn.backend(), request.getAlarmValue()));
             case ACTIVATE -> {
-                if (asked.getAlarmValue() != AlarmType.NONE_VALUE) {
-                    boolean own = AlarmOrigin.isOwn(request) && !isByHand(txn.backend(), row);
+                if (requested.getAlarmValue() != AlarmType.NONE_VALUE) {
+                    boolean own = AlarmOrigin.isOwn(request) && !isManual(txn.backend(), row);
                     txn.tables().put(Tables.ALARM, row, own ? OWN : Keys.EMPTY);
-                    response.addAlarms(asked);
+                    response.addAlarms(requested);
                 }
             }
             case DEACTIVATE -> {
                 if (raised) {
                     txn.tables().delete(Tables.ALARM, row);
-                    response.addAlarms(asked);
+                    response.addAlarms(requested);
                 }
             }
             case UNRECOGNIZED -> {
@@ -81,17 +81,17 @@ public final class Alarms {
         return alarms;
     }
 
-    private static boolean isByHand(ReadView view, byte[] row) {
-        ByteBuffer standing = view.get(Tables.ALARM, row);
-        return standing != null && !standing.hasRemaining();
+    private static boolean isManual(ReadView view, byte[] row) {
+        ByteBuffer existing = view.get(Tables.ALARM, row);
+        return existing != null && !existing.hasRemaining();
     }
 
     /** Returns true if the alarm is active and was raised automatically. */
     public static boolean isOwn(ReadView view, AlarmType type, long memberId) {
         AlarmMember alarm =
                 AlarmMember.newBuilder().setAlarm(type).setMemberID(memberId).build();
-        ByteBuffer standing = view.get(Tables.ALARM, row(alarm));
-        return standing != null && standing.hasRemaining();
+        ByteBuffer existing = view.get(Tables.ALARM, row(alarm));
+        return existing != null && existing.hasRemaining();
     }
 
     /** Returns the row key of an alarm. */

@@ -24,7 +24,7 @@ public final class ClusterTable {
     private static final byte[] CONFIGURATION = "configuration".getBytes(US_ASCII);
     private static final byte[] VERSION = "cluster_version".getBytes(US_ASCII);
     private static final byte[] DOWNGRADE = "downgrade".getBytes(US_ASCII);
-    private static final String LIFE = "life/";
+    private static final String DIRECTORY_ID_PREFIX = "life/";
     private static final byte[] REMOVED = "removed_members".getBytes(US_ASCII);
 
     private ClusterTable() {}
@@ -69,23 +69,23 @@ public final class ClusterTable {
             all.put(before.duplicate());
         }
         txn.delete(Tables.MEMBER, key);
-        txn.delete(Tables.META, lifeOf(id));
+        txn.delete(Tables.META, directoryIdKey(id));
         txn.put(Tables.META, REMOVED, all.put(key).array());
     }
 
     /** Returns a member's data directory ID, or 0 if the member has not published one. */
-    public static long life(ReadView view, long id) {
-        ByteBuffer found = view.get(Tables.META, lifeOf(id));
+    public static long directoryId(ReadView view, long id) {
+        ByteBuffer found = view.get(Tables.META, directoryIdKey(id));
         return found == null ? 0 : found.duplicate().getLong();
     }
 
     /** Writes a member's data directory ID. */
-    public static void life(WriteTxn txn, long id, long life) {
-        txn.put(Tables.META, lifeOf(id), Keys.ofLong(life));
+    public static void directoryId(WriteTxn txn, long id, long directoryId) {
+        txn.put(Tables.META, directoryIdKey(id), Keys.ofLong(directoryId));
     }
 
-    private static byte[] lifeOf(long id) {
-        return (LIFE + HexFormat.of().toHexDigits(id)).getBytes(US_ASCII);
+    private static byte[] directoryIdKey(long id) {
+        return (DIRECTORY_ID_PREFIX + HexFormat.of().toHexDigits(id)).getBytes(US_ASCII);
     }
 
     /** Returns the IDs of removed members in order of removal. These IDs are never reused. */

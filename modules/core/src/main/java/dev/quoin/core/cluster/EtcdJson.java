@@ -126,10 +126,10 @@ public final class EtcdJson {
      */
     public static Member member(long id, byte[] json) {
         return reading("member", json, root -> {
-            long said = id(root, "id");
-            if (said != id) {
+            long reported = id(root, "id");
+            if (reported != id) {
                 throw new IllegalArgumentException(
-                        "member has ID " + Long.toHexString(said) + ", expected " + Long.toHexString(id));
+                        "member has ID " + Long.toHexString(reported) + ", expected " + Long.toHexString(id));
             }
             return member(root);
         });

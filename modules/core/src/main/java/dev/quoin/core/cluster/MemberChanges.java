@@ -104,10 +104,10 @@ public final class MemberChanges {
                 : null;
     }
 
-    private static @Nullable MemberVeto urlVeto(ReadView state, Member news) {
-        List<String> urls = news.getPeerURLsList();
+    private static @Nullable MemberVeto urlVeto(ReadView state, Member updated) {
+        List<String> urls = updated.getPeerURLsList();
         boolean taken = ClusterTable.members(state).stream()
-                .anyMatch(other -> other.getID() != news.getID()
+                .anyMatch(other -> other.getID() != updated.getID()
                         && other.getPeerURLsList().stream().anyMatch(urls::contains));
         return taken ? MemberVeto.PEER_URL_EXISTS : null;
     }

@@ -10,9 +10,9 @@ import java.util.List;
  * @param name the human-readable name
  * @param clientUrls the advertised client URLs
  * @param apiVersion the etcd version whose API the member serves, such as {@code 3.7.1}
- * @param life the data directory ID, which distinguishes directories with the same member ID; 0 if there is none
+ * @param directoryId the data directory ID, which distinguishes directories with the same member ID; 0 if there is none
  */
-public record MemberInfo(MemberIdentity identity, String name, List<String> clientUrls, String apiVersion, long life) {
+public record MemberInfo(MemberIdentity identity, String name, List<String> clientUrls, String apiVersion, long directoryId) {
     /** Copies the URLs. */
     public MemberInfo {
         clientUrls = List.copyOf(clientUrls);

@@ -22,7 +22,7 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
     /** The cluster version reported before one is agreed. */
     public static final String NOT_DECIDED = "not_decided";
 
-    private static final String KNOWN_ETCDS = "3\\.[567]\\..*";
+    private static final String SUPPORTED_ETCD_VERSIONS = "3\\.[567]\\..*";
     private static final String OWN = "quoin";
     private static final String RULES = "rules";
 
@@ -56,8 +56,8 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
      * Returns the reason why a member with the given API version must not join this member's cluster, or null. A newer
      * etcd could write log entries that Quoin does not understand, and could exit on entries that Quoin writes.
      */
-    public @Nullable String misfit(String apiVersion) {
-        if (etcd && !server.matches(KNOWN_ETCDS)) {
+    public @Nullable String incompatibility(String apiVersion) {
+        if (etcd && !server.matches(SUPPORTED_ETCD_VERSIONS)) {
             return "a member runs etcd " + server
                     + ": only 3.5, 3.6 and 3.7 can share a cluster with Quoin";
         }
@@ -84,17 +84,17 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
     /** Decodes a member's response. Returns null if it is malformed. */
     public static @Nullable MemberVersion read(byte[] json) {
         try {
-            JsonObject said = JsonParser.parseString(new String(json, UTF_8)).getAsJsonObject();
-            JsonElement server = said.get("etcdserver");
-            JsonElement cluster = said.get("etcdcluster");
+            JsonObject reported = JsonParser.parseString(new String(json, UTF_8)).getAsJsonObject();
+            JsonElement server = reported.get("etcdserver");
+            JsonElement cluster = reported.get("etcdcluster");
             if (server == null) {
                 return null;
             }
             return new MemberVersion(
                     server.getAsString(),
                     cluster == null ? NOT_DECIDED : cluster.getAsString(),
-                    said.has(OWN) ? rules(said.getAsJsonObject(OWN)) : 0,
-                    !said.has(OWN));
+                    reported.has(OWN) ? rules(reported.getAsJsonObject(OWN)) : 0,
+                    !reported.has(OWN));
         } catch (JsonParseException
                 | IllegalStateException
                 | UnsupportedOperationException

@@ -20,16 +20,16 @@ import org.slf4j.LoggerFactory;
  * rules. That entry sets the cluster version and has a field that etcd's message lacks; etcd ignores the field and
  * keeps its own rules.
  *
- * <p>Under {@link #ETCDS}, membership changes use etcd's format ({@link ChangeContext}), a simple token contains the
+ * <p>Under {@link #ETCD_RULES}, membership changes use etcd's format ({@link ChangeContext}), a simple token contains the
  * index of the entry before the login, and members compare the hash computed at a compaction.
  *
  * <p>Written by the apply thread; read by any thread.
  */
 public final class StateRules {
     /** The rules of etcd. */
-    public static final int ETCDS = 1;
+    public static final int ETCD_RULES = 1;
     /** The highest rules version that this release supports. */
-    public static final int NEWEST = ETCDS;
+    public static final int NEWEST = ETCD_RULES;
 
     private static final Logger LOG = LoggerFactory.getLogger(StateRules.class);
     private static final byte[] ROW = "rules".getBytes(US_ASCII);
@@ -47,8 +47,8 @@ public final class StateRules {
     }
 
     /** Returns true if the state is under etcd's rules. */
-    public boolean areEtcds() {
-        return now >= ETCDS;
+    public boolean isEtcdCompatible() {
+        return now >= ETCD_RULES;
     }
 
     /** Returns true if the state is under the newest rules that this release supports. */
@@ -70,7 +70,7 @@ public final class StateRules {
     /** Durably marks a state imported from etcd as following etcd's rules. */
     public static void takeOver(StorageBackend state) {
         try (WriteTxn txn = state.begin()) {
-            write(txn, ETCDS);
+            write(txn, ETCD_RULES);
             txn.commit(state.appliedIndex());
         }
         state.sync();
@@ -88,9 +88,9 @@ public final class StateRules {
 
     /** Applies a request from {@link #raising}. The rules version never decreases. */
     public void apply(WriteTxn txn, ClusterVersionSetRequest request) {
-        long said = PrivateFields.varint(request, 0);
-        if (said > now) {
-            write(txn, said);
+        long reported = PrivateFields.varint(request, 0);
+        if (reported > now) {
+            write(txn, reported);
             now = of(txn);
             LOG.atInfo()
                     .addKeyValue("rules", now)

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.mvcc.Event.EventType;
@@ -22,8 +22,8 @@ import java.util.function.LongConsumer;
  * its client disconnects, its key is deleted within 1 second.
  */
 public final class Contenders {
-    private static final int MOST = 10_000;
-    private static final long LOOK_NANOS = 500_000_000L;
+    private static final int MAX_WAITING = 10_000;
+    private static final long POLL_NANOS = 500_000_000L;
     /** The TTL of the lease that the server grants if the client names none, as in etcd. */
     private static final long OWN_LEASE_SECONDS = 60;
 
@@ -31,7 +31,7 @@ public final class Contenders {
     private final Agent agent;
     private final Set<Contender> waiting = ConcurrentHashMap.newKeySet();
     /** True while a check for disconnected clients is scheduled. At most one is scheduled at a time. */
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
     /**
      * Creates an empty set of contenders.
@@ -53,7 +53,7 @@ public final class Contenders {
             then.accept(named);
             return;
         }
-        api.ask(
+        api.invoke(
                 client,
                 EtcdMethods.LEASE_GRANT,
                 LeaseGrantRequest.newBuilder().setTTL(OWN_LEASE_SECONDS).build(),
@@ -64,36 +64,36 @@ public final class Contenders {
     /**
      * Waits until no key under the prefix has a create revision of {@code maxCreated} or lower.
      *
-     * @param turn runs when the wait ends
+     * @param onAcquired runs when the wait ends
      * @param giveUp runs instead if the client disconnects or too many clients are waiting
      */
-    void await(Call client, ByteString prefix, long maxCreated, Runnable turn, Runnable giveUp) {
-        Contender contender = new Contender(client, prefix, maxCreated, turn, giveUp);
-        if (waiting.size() >= MOST) {
+    void await(Call client, ByteString prefix, long maxCreated, Runnable onAcquired, Runnable giveUp) {
+        Contender contender = new Contender(client, prefix, maxCreated, onAcquired, giveUp);
+        if (waiting.size() >= MAX_WAITING) {
             giveUp.run();
-            Answers.fail(client, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            CallResponses.fail(client, EtcdError.REQUEST_TOO_MANY_REQUESTS);
             return;
         }
         waiting.add(contender);
-        lookLater();
-        contender.ask();
+        schedulePoll();
+        contender.query();
     }
 
-    private void lookLater() {
-        if (looking.compareAndSet(false, true)) {
-            agent.schedule(LOOK_NANOS, this::look);
+    private void schedulePoll() {
+        if (pollScheduled.compareAndSet(false, true)) {
+            agent.schedule(POLL_NANOS, this::poll);
         }
     }
 
-    private void look() {
-        looking.set(false);
+    private void poll() {
+        pollScheduled.set(false);
         for (Contender contender : waiting) {
             if (contender.client.isCancelled()) {
                 contender.client.loop().execute(contender::abandon);
             }
         }
         if (!waiting.isEmpty()) {
-            lookLater();
+            schedulePoll();
         }
     }
 
@@ -102,22 +102,22 @@ public final class Contenders {
         private final Call client;
         private final ByteString prefix;
         private final long maxCreated;
-        private final Runnable turn;
+        private final Runnable onAcquired;
         private final Runnable giveUp;
         private Runnable stopWatching = () -> {};
         private boolean over;
 
-        Contender(Call client, ByteString prefix, long maxCreated, Runnable turn, Runnable giveUp) {
+        Contender(Call client, ByteString prefix, long maxCreated, Runnable onAcquired, Runnable giveUp) {
             this.client = client;
             this.prefix = prefix;
             this.maxCreated = maxCreated;
-            this.turn = turn;
+            this.onAcquired = onAcquired;
             this.giveUp = giveUp;
         }
 
         /** Looks for the next older key. */
-        void ask() {
-            api.ask(
+        void query() {
+            api.invoke(
                     client,
                     EtcdMethods.KV_RANGE,
                     Requests.youngest(prefix, maxCreated),
@@ -135,7 +135,7 @@ public final class Contenders {
             }
             if (older.getKvsCount() == 0) {
                 end();
-                turn.run();
+                onAcquired.run();
             } else {
                 follow(older.getKvs(0).getKey(), older.getHeader().getRevision());
             }
@@ -154,7 +154,7 @@ public final class Contenders {
                         if ((gone || response.getCanceled()) && !over) {
                             stopWatching.run();
                             stopWatching = () -> {};
-                            ask();
+                            query();
                         }
                     });
         }

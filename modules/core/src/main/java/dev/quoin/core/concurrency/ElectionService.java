@@ -3,7 +3,7 @@ package dev.quoin.core.concurrency;
 import com.google.protobuf.ByteString;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.server.ApiMethods;
 import dev.quoin.protocol.election.CampaignRequest;
@@ -47,17 +47,17 @@ public final class ElectionService {
 
     private void campaign(Call call, ByteBuffer message) {
         CampaignRequest request = Decoding.parse(() -> CampaignRequest.parseFrom(message));
-        contenders.lease(call, request.getLease(), lease -> stand(call, request, lease));
+        contenders.lease(call, request.getLease(), lease -> enterCandidate(call, request, lease));
     }
 
-    private void stand(Call call, CampaignRequest request, long lease) {
+    private void enterCandidate(Call call, CampaignRequest request, long lease) {
         ByteString key = Requests.key(Requests.prefix(request.getName()), lease);
         TxnRequest entry = TxnRequest.newBuilder()
                 .addCompare(Requests.createdAt(key, 0))
                 .addSuccess(Requests.put(key, request.getValue(), lease))
                 .addFailure(Requests.op(Requests.get(key)))
                 .build();
-        api.ask(call, EtcdMethods.KV_TXN, entry, TxnResponse.parser(), entered -> {
+        api.invoke(call, EtcdMethods.KV_TXN, entry, TxnResponse.parser(), entered -> {
             LeaderKey.Builder candidate = LeaderKey.newBuilder()
                     .setName(request.getName())
                     .setKey(key)
@@ -68,11 +68,11 @@ public final class ElectionService {
                 return;
             }
             KeyValue own = entered.getResponses(0).getResponseRange().getKvs(0);
-            LeaderKey stands = candidate.setRev(own.getCreateRevision()).build();
+            LeaderKey existing = candidate.setRev(own.getCreateRevision()).build();
             if (own.getValue().equals(request.getValue())) {
-                await(call, stands, entered.getHeader());
+                await(call, existing, entered.getHeader());
             } else {
-                proclaim(call, stands, request.getValue(), header -> await(call, stands, entered.getHeader()));
+                proclaim(call, existing, request.getValue(), header -> await(call, existing, entered.getHeader()));
             }
         });
     }
@@ -82,7 +82,7 @@ public final class ElectionService {
                 call,
                 Requests.prefix(candidate.getName()),
                 candidate.getRev() - 1,
-                () -> Answers.send(
+                () -> CallResponses.send(
                         call,
                         CampaignResponse.newBuilder()
                                 .setHeader(header)
@@ -100,7 +100,7 @@ public final class ElectionService {
                 call,
                 request.getLeader(),
                 request.getValue(),
-                header -> Answers.send(
+                header -> CallResponses.send(
                         call, ProclaimResponse.newBuilder().setHeader(header).build()));
     }
 
@@ -109,7 +109,7 @@ public final class ElectionService {
                 .addCompare(Requests.createdAt(leader.getKey(), leader.getRev()))
                 .addSuccess(Requests.put(leader.getKey(), value, leader.getLease()))
                 .build();
-        api.ask(call, EtcdMethods.KV_TXN, change, TxnResponse.parser(), changed -> {
+        api.invoke(call, EtcdMethods.KV_TXN, change, TxnResponse.parser(), changed -> {
             if (changed.getSucceeded()) {
                 then.accept(changed.getHeader());
             } else {
@@ -121,11 +121,11 @@ public final class ElectionService {
     private void leader(Call call, ByteBuffer message) {
         LeaderRequest request = Decoding.parse(() -> LeaderRequest.parseFrom(message));
         ByteString prefix = Requests.prefix(request.getName());
-        api.ask(call, EtcdMethods.KV_RANGE, Requests.oldest(prefix), RangeResponse.parser(), oldest -> {
+        api.invoke(call, EtcdMethods.KV_RANGE, Requests.oldest(prefix), RangeResponse.parser(), oldest -> {
             if (oldest.getKvsCount() == 0) {
                 call.fail(StatusCode.UNKNOWN, "election: no leader");
             } else {
-                Answers.send(
+                CallResponses.send(
                         call,
                         LeaderResponse.newBuilder()
                                 .setHeader(oldest.getHeader())
@@ -143,7 +143,7 @@ public final class ElectionService {
         resign(
                 call,
                 request.getLeader(),
-                header -> Answers.send(
+                header -> CallResponses.send(
                         call, ResignResponse.newBuilder().setHeader(header).build()));
     }
 
@@ -152,10 +152,10 @@ public final class ElectionService {
                 .addCompare(Requests.createdAt(leader.getKey(), leader.getRev()))
                 .addSuccess(Requests.op(Requests.delete(leader.getKey())))
                 .build();
-        api.ask(call, EtcdMethods.KV_TXN, removal, TxnResponse.parser(), removed -> then.accept(removed.getHeader()));
+        api.invoke(call, EtcdMethods.KV_TXN, removal, TxnResponse.parser(), removed -> then.accept(removed.getHeader()));
     }
 
     private static IllegalArgumentException noLeaderField() {
-        return Answers.refusal(StatusCode.UNKNOWN, "\"leader\" field must be provided");
+        return CallResponses.refusal(StatusCode.UNKNOWN, "\"leader\" field must be provided");
     }
 }

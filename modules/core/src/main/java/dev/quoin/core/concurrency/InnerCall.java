@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InnerCall implements Call {
     /** Receives the responses on the client's event loop. */
-    interface Answer {
+    interface ResponseListener {
         /** Called for each response message. */
         void message(ByteBuffer message);
 
@@ -25,12 +25,12 @@ final class InnerCall implements Call {
 
     private final Call client;
     private final String method;
-    private final Answer answer;
+    private final ResponseListener listener;
 
-    InnerCall(Call client, String method, Answer answer) {
+    InnerCall(Call client, String method, ResponseListener listener) {
         this.client = client;
         this.method = method;
-        this.answer = answer;
+        this.listener = listener;
     }
 
     @Override
@@ -70,7 +70,7 @@ final class InnerCall implements Call {
 
     @Override
     public void send(ByteBuffer message) {
-        client.loop().execute(() -> answer.message(message));
+        client.loop().execute(() -> listener.message(message));
     }
 
     @Override
@@ -83,7 +83,7 @@ final class InnerCall implements Call {
 
     @Override
     public void close(StatusCode code, String text) {
-        client.loop().execute(() -> answer.ended(code, text));
+        client.loop().execute(() -> listener.ended(code, text));
     }
 
     @Override

@@ -8,7 +8,7 @@ import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
@@ -28,16 +28,16 @@ public final class LocalApi {
     /**
      * Calls a unary method. On failure, the client's call fails with the same message and, as in etcd, code UNKNOWN.
      */
-    <R extends MessageLite> void ask(
+    <R extends MessageLite> void invoke(
             Call client, EtcdMethods method, MessageLite request, Parser<R> parser, Consumer<R> then) {
-        ask(client, method, request, parser, then, (code, text) -> client.fail(StatusCode.UNKNOWN, text));
+        invoke(client, method, request, parser, then, (code, text) -> client.fail(StatusCode.UNKNOWN, text));
     }
 
     /** Calls a unary method and passes any error to {@code failed}. */
-    <R extends MessageLite> void ask(
+    <R extends MessageLite> void invoke(
             Call client, EtcdMethods method, MessageLite request, Parser<R> parser, Consumer<R> then, Failure failed) {
-        ApiMethod.Unary asked = (ApiMethod.Unary) served(method);
-        InnerCall.Answer answer = new InnerCall.Answer() {
+        ApiMethod.Unary unary = (ApiMethod.Unary) served(method);
+        InnerCall.ResponseListener listener = new InnerCall.ResponseListener() {
             @Override
             public void message(ByteBuffer message) {
                 guard(client, () -> then.accept(parser.parseFrom(message)));
@@ -50,7 +50,7 @@ public final class LocalApi {
                 }
             }
         };
-        asked.handler().handle(new InnerCall(client, method.path(), answer), ByteBuffer.wrap(request.toByteArray()));
+        unary.handler().handle(new InnerCall(client, method.path(), listener), ByteBuffer.wrap(request.toByteArray()));
     }
 
     /**
@@ -62,7 +62,7 @@ public final class LocalApi {
     Runnable watch(Call client, WatchCreateRequest request, Consumer<WatchResponse> responses) {
         ApiMethod.Streaming method = (ApiMethod.Streaming) served(EtcdMethods.WATCH);
         CallListener stream = method.handler()
-                .open(new InnerCall(client, EtcdMethods.WATCH.path(), new InnerCall.Answer() {
+                .open(new InnerCall(client, EtcdMethods.WATCH.path(), new InnerCall.ResponseListener() {
                     @Override
                     public void message(ByteBuffer message) {
                         guard(client, () -> responses.accept(WatchResponse.parseFrom(message)));
@@ -95,7 +95,7 @@ public final class LocalApi {
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("this member's own response cannot be decoded", e);
         } catch (RuntimeException e) {
-            Answers.fail(client, e);
+            CallResponses.fail(client, e);
         }
     }
 

@@ -3,7 +3,7 @@ package dev.quoin.core.concurrency;
 import com.google.protobuf.ByteString;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.server.ApiMethods;
 import dev.quoin.protocol.lock.LockRequest;
@@ -48,7 +48,7 @@ public final class LockService {
                 .addFailure(Requests.op(Requests.get(key)))
                 .addFailure(Requests.op(Requests.oldest(prefix)))
                 .build();
-        api.ask(call, EtcdMethods.KV_TXN, entry, TxnResponse.parser(), entered -> {
+        api.invoke(call, EtcdMethods.KV_TXN, entry, TxnResponse.parser(), entered -> {
             long created = entered.getSucceeded()
                     ? entered.getHeader().getRevision()
                     : entered.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
@@ -56,14 +56,14 @@ public final class LockService {
             if (oldest.getKvsCount() == 0 || oldest.getKvs(0).getCreateRevision() == created) {
                 held(call, entered.getHeader(), key);
             } else {
-                contenders.await(call, prefix, created - 1, () -> confirm(call, key), () -> giveBack(call, key));
+                contenders.await(call, prefix, created - 1, () -> confirm(call, key), () -> release(call, key));
             }
         });
     }
 
     /** Checks that the key still exists, because the lease may have expired during the wait. */
     private void confirm(Call call, ByteString key) {
-        api.ask(call, EtcdMethods.KV_RANGE, Requests.get(key), RangeResponse.parser(), own -> {
+        api.invoke(call, EtcdMethods.KV_RANGE, Requests.get(key), RangeResponse.parser(), own -> {
             if (own.getKvsCount() == 0) {
                 call.fail(StatusCode.UNKNOWN, "mutex: session is expired");
             } else {
@@ -72,23 +72,23 @@ public final class LockService {
         });
     }
 
-    private void giveBack(Call call, ByteString key) {
-        api.ask(call, EtcdMethods.KV_DELETE_RANGE, Requests.delete(key), DeleteRangeResponse.parser(), gone -> {});
+    private void release(Call call, ByteString key) {
+        api.invoke(call, EtcdMethods.KV_DELETE_RANGE, Requests.delete(key), DeleteRangeResponse.parser(), gone -> {});
     }
 
     private static void held(Call call, ResponseHeader header, ByteString key) {
-        Answers.send(
+        CallResponses.send(
                 call, LockResponse.newBuilder().setHeader(header).setKey(key).build());
     }
 
     private void unlock(Call call, ByteBuffer message) {
         UnlockRequest request = Decoding.parse(() -> UnlockRequest.parseFrom(message));
-        api.ask(
+        api.invoke(
                 call,
                 EtcdMethods.KV_DELETE_RANGE,
                 Requests.delete(request.getKey()),
                 DeleteRangeResponse.parser(),
-                gone -> Answers.send(
+                gone -> CallResponses.send(
                         call,
                         UnlockResponse.newBuilder().setHeader(gone.getHeader()).build()));
     }

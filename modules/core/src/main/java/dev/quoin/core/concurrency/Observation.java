@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.protocol.election.LeaderRequest;
 import dev.quoin.protocol.election.LeaderResponse;
@@ -21,7 +21,7 @@ import java.nio.ByteBuffer;
 /** An Observe stream. The client receives the current leader, every proclaimed value and every later leader. */
 final class Observation implements CallListener {
     /** The maximum number of unread responses. A slower client's stream is closed rather than buffered. */
-    private static final int MOST_UNREAD = 1_000;
+    private static final int MAX_UNREAD = 1_000;
 
     private final LocalApi api;
     private final Call call;
@@ -41,14 +41,14 @@ final class Observation implements CallListener {
         try {
             prefix = Requests.prefix(
                     Decoding.parse(() -> LeaderRequest.parseFrom(message)).getName());
-            look();
+            findLeader();
         } catch (IllegalArgumentException e) {
-            Answers.fail(call, e);
+            CallResponses.fail(call, e);
         }
     }
 
-    private void look() {
-        api.ask(
+    private void findLeader() {
+        api.invoke(
                 call,
                 EtcdMethods.KV_RANGE,
                 Requests.oldest(prefix),
@@ -83,7 +83,7 @@ final class Observation implements CallListener {
     }
 
     private void follow(ResponseHeader header, KeyValue leader) {
-        tell(header, leader);
+        sendLeader(header, leader);
         watch(
                 WatchCreateRequest.newBuilder().setKey(leader.getKey()).setStartRevision(header.getRevision() + 1),
                 this::changed);
@@ -92,18 +92,18 @@ final class Observation implements CallListener {
     private boolean changed(ResponseHeader header, Event event) {
         if (event.getType() == EventType.DELETE) {
             stop();
-            look();
+            findLeader();
             return true;
         }
-        tell(header, event.getKv());
+        sendLeader(header, event.getKv());
         return false;
     }
 
-    private void watch(WatchCreateRequest.Builder request, Taker taker) {
+    private void watch(WatchCreateRequest.Builder request, EventHandler taker) {
         stopWatching = api.watch(call, request.build(), response -> take(response, taker));
     }
 
-    private void take(WatchResponse response, Taker taker) {
+    private void take(WatchResponse response, EventHandler taker) {
         if (over) {
             return;
         }
@@ -117,9 +117,9 @@ final class Observation implements CallListener {
         }
     }
 
-    private void tell(ResponseHeader header, KeyValue leader) {
+    private void sendLeader(ResponseHeader header, KeyValue leader) {
         unread = call.isReady() ? 0 : unread + 1;
-        if (unread > MOST_UNREAD) {
+        if (unread > MAX_UNREAD) {
             end();
             return;
         }
@@ -150,7 +150,7 @@ final class Observation implements CallListener {
     }
 
     /** Handles an event. Returns true if the event ends the watch. */
-    private interface Taker {
+    private interface EventHandler {
         boolean take(ResponseHeader header, Event event);
     }
 }

@@ -7,7 +7,7 @@ import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.core.cluster.AlarmRaiser;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.StateRules;
-import dev.quoin.core.corruption.HashAnswer.State;
+import dev.quoin.core.corruption.HashReply.State;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
@@ -30,13 +30,13 @@ public final class CorruptionCheck {
     private static final long SECOND = 1_000_000_000L;
     private static final long TICK = SECOND / 2;
     /** The maximum tick interval while no comparison is running. */
-    private static final long MOST_REST = 5 * SECOND;
+    private static final long MAX_TICK_NANOS = 5 * SECOND;
     /** The minimum number of ticks per comparison period. */
-    private static final long LOOKS = 10;
+    private static final long TICKS_PER_PERIOD = 10;
 
-    private static final long REST = 20;
+    private static final long PAUSE_FACTOR = 20;
     /** The timeout of a comparison. Members that have no hash by then are skipped. */
-    private static final long PATIENCE = 600 * SECOND;
+    private static final long TIMEOUT_NANOS = 600 * SECOND;
 
     private final Store store;
     private final ConsensusNode consensus;
@@ -48,12 +48,12 @@ public final class CorruptionCheck {
     private final StateRules rules;
     private final Clock clock;
     private final Agent agent;
-    private final long lookNanos;
+    private final long pollNanos;
     private @Nullable HashRound round;
     private HashPoint complete = new HashPoint(-1, -1);
     private long lastAtCompaction;
     private long lastAtPresent;
-    private long restUntil;
+    private long pausedUntil;
 
     /** Creates a check that polls and sends requests on the shared agent. Hashes are never computed there. */
     public CorruptionCheck(
@@ -73,7 +73,7 @@ public final class CorruptionCheck {
         this.hashes = hashes;
         this.options = options;
         this.rules = rules;
-        this.lookNanos = Math.clamp(shortestPeriod(options) / LOOKS, TICK, MOST_REST);
+        this.pollNanos = Math.clamp(shortestPeriod(options) / TICKS_PER_PERIOD, TICK, MAX_TICK_NANOS);
     }
 
     private static long shortestPeriod(CorruptionOptions options) {
@@ -89,18 +89,18 @@ public final class CorruptionCheck {
         agent.offer(() -> {
             lastAtCompaction = now();
             lastAtPresent = now();
-            restUntil = now();
+            pausedUntil = now();
             tick();
         });
     }
 
     private void tick() {
-        agent.schedule(round == null ? lookNanos : TICK, this::tick);
+        agent.schedule(round == null ? pollNanos : TICK, this::tick);
         if (!consensus.status().leader()) {
             round = null;
         } else if (round != null) {
-            goOn(round);
-        } else if (now() - restUntil >= 0) {
+            proceed(round);
+        } else if (now() - pausedUntil >= 0) {
             beginIfDue();
         }
     }
@@ -126,7 +126,7 @@ public final class CorruptionCheck {
      * part in the fallback.
      */
     private HashPoint compaction() {
-        HashPoint found = rules.areEtcds() ? hashes.lastCompaction() : null;
+        HashPoint found = rules.isEtcdCompatible() ? hashes.lastCompaction() : null;
         return found == null ? new HashPoint(store.compacted(), store.compacted()) : found;
     }
 
@@ -146,14 +146,14 @@ public final class CorruptionCheck {
         if (!others.isEmpty()) {
             HashRound begun = new HashRound(point, now(), others);
             round = begun;
-            goOn(begun);
+            proceed(begun);
         }
     }
 
-    private void goOn(HashRound current) {
-        HashAnswer own = hashes.ask(current.point());
-        current.ask(peers);
-        boolean late = now() - current.begunNanos() > PATIENCE;
+    private void proceed(HashRound current) {
+        HashReply own = hashes.query(current.point());
+        current.query(peers);
+        boolean late = now() - current.begunNanos() > TIMEOUT_NANOS;
         if (own.state() == State.GONE || late && own.state() != State.KNOWN) {
             end();
         } else if (own.state() == State.KNOWN && (current.isOver() || late)) {
@@ -164,7 +164,7 @@ public final class CorruptionCheck {
 
     private void end() {
         round = null;
-        restUntil = now() + REST * hashes.lastNanos();
+        pausedUntil = now() + PAUSE_FACTOR * hashes.lastNanos();
     }
 
     private void judge(HashRound over, HashVerdict verdict) {

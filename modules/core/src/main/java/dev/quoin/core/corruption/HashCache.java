@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class HashCache {
     private static final int KEPT = 10;
 
-    private final Map<Long, KeyHash.Result> told = new LinkedHashMap<>();
+    private final Map<Long, KeyHash.Result> cached = new LinkedHashMap<>();
 
     /** Creates an empty cache. */
     public HashCache() {}
@@ -23,35 +23,35 @@ public final class HashCache {
     /**
      * Returns the hash at a revision.
      *
-     * @param asked the revision, or 0 for the current one
+     * @param requested the revision, or 0 for the current one
      * @param stop polled during the computation; true aborts it with {@link KeyHash.Interrupted}
      * @throws dev.quoin.core.answer.RequestException if the revision is compacted or in the future
      */
-    public KeyHash.Result of(StoreView view, long asked, BooleanSupplier stop) {
-        KeyHash.Result former = asked > 0 && asked == view.compacted() ? find(asked) : null;
-        if (former != null) {
-            return former;
+    public KeyHash.Result of(StoreView view, long requested, BooleanSupplier stop) {
+        KeyHash.Result previous = requested > 0 && requested == view.compacted() ? find(requested) : null;
+        if (previous != null) {
+            return previous;
         }
-        KeyHash.Result computed = KeyHash.of(view, asked, stop);
+        KeyHash.Result computed = KeyHash.of(view, requested, stop);
         keep(computed);
         return computed;
     }
 
     private synchronized KeyHash.@Nullable Result find(long revision) {
-        return told.get(revision);
+        return cached.get(revision);
     }
 
     /** Caches a hash, to be returned after a compaction at its revision. */
     public synchronized void keep(KeyHash.Result result) {
-        told.remove(result.revision());
-        told.put(result.revision(), result);
-        if (told.size() > KEPT) {
-            told.remove(told.keySet().iterator().next());
+        cached.remove(result.revision());
+        cached.put(result.revision(), result);
+        if (cached.size() > KEPT) {
+            cached.remove(cached.keySet().iterator().next());
         }
     }
 
     /** Clears the cache after the state has been replaced. */
     public synchronized void storeReplaced() {
-        told.clear();
+        cached.clear();
     }
 }

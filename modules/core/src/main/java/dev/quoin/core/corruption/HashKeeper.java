@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * computed one at a time on a dedicated thread, and callers poll for the result. The last 10 are cached. Thread-safe.
  */
 public final class HashKeeper implements AutoCloseable {
-    static final String QUESTION = "compact-hash";
+    static final String RPC_METHOD = "compact-hash";
 
     private static final int KEPT = 10;
     private static final int INBOX = 16;
@@ -25,7 +25,7 @@ public final class HashKeeper implements AutoCloseable {
     private final Host host;
     private final Agent agent;
     private final Consumer<KeyHash.Result> compactions;
-    private final Map<HashPoint, HashAnswer> known = new LinkedHashMap<>();
+    private final Map<HashPoint, HashReply> known = new LinkedHashMap<>();
     private @Nullable HashPoint computing;
     /** The last compaction whose hash is known here. */
     private @Nullable HashPoint lastCompaction;
@@ -54,10 +54,10 @@ public final class HashKeeper implements AutoCloseable {
     }
 
     /** Registers the handler for hash requests from peers. */
-    public void answer(PeerHub peers) {
-        peers.answer(
-                QUESTION,
-                (request, answer) -> answer.done(ask(HashPoint.decode(request)).encode()));
+    public void respond(PeerHub peers) {
+        peers.respond(
+                RPC_METHOD,
+                (request, respond) -> respond.done(query(HashPoint.decode(request)).encode()));
     }
 
     /**
@@ -87,23 +87,23 @@ public final class HashKeeper implements AutoCloseable {
     }
 
     /** Returns the status of a hash. Starts computing a missing hash, unless another computation is running. */
-    synchronized HashAnswer ask(HashPoint point) {
-        HashAnswer there = known.get(point);
-        if (there != null) {
-            return there;
+    synchronized HashReply query(HashPoint point) {
+        HashReply existing = known.get(point);
+        if (existing != null) {
+            return existing;
         }
         if (point.equals(computing)) {
-            return HashAnswer.PENDING;
+            return HashReply.PENDING;
         }
         if (store.compacted() > point.compacted()) {
-            return HashAnswer.GONE;
+            return HashReply.GONE;
         }
         boolean isHere = store.compacted() == point.compacted() && store.revision() >= point.revision();
         int state = generation;
         if (isHere && computing == null && agent.offer(() -> compute(point, state, store.openView(), false))) {
             computing = point;
         }
-        return HashAnswer.PENDING;
+        return HashReply.PENDING;
     }
 
     /** Returns the duration of the last computation. */
@@ -139,7 +139,7 @@ public final class HashKeeper implements AutoCloseable {
         computing = null;
         lastNanos = nanos;
         if (hash != null && generation == state) {
-            known.put(point, new HashAnswer(HashAnswer.State.KNOWN, hash.hash()));
+            known.put(point, new HashReply(HashReply.State.KNOWN, hash.hash()));
             if (compaction) {
                 lastCompaction = point;
                 compactions.accept(hash);

@@ -3,7 +3,7 @@ package dev.quoin.core.corruption;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerTransport;
-import dev.quoin.core.corruption.HashAnswer.State;
+import dev.quoin.core.corruption.HashReply.State;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,9 +22,9 @@ final class HashRound {
     private final HashPoint point;
     private final long begunNanos;
     private final Map<Long, List<URI>> others;
-    private final Map<Long, HashAnswer> answers = new HashMap<>();
+    private final Map<Long, HashReply> replies = new HashMap<>();
     private final Map<Long, Integer> failures = new HashMap<>();
-    private final Set<Long> asking = new HashSet<>();
+    private final Set<Long> inFlight = new HashSet<>();
 
     /**
      * Creates a round.
@@ -46,19 +46,19 @@ final class HashRound {
     }
 
     /** Sends a request to each peer that has neither a final response nor a request in flight. */
-    void ask(PeerTransport peers) {
+    void query(PeerTransport peers) {
         others.forEach((id, urls) -> {
             URI url = begin(id, urls);
             if (url != null) {
-                peers.call(url, HashKeeper.QUESTION, point.encode(), new Completion<>() {
+                peers.call(url, HashKeeper.RPC_METHOD, point.encode(), new Completion<>() {
                     @Override
                     public void done(byte[] response) {
-                        answered(id, HashAnswer.decode(response));
+                        onResponse(id, HashReply.decode(response));
                     }
 
                     @Override
                     public void failed(ClusterException cause) {
-                        answered(id, HashAnswer.SILENT);
+                        onResponse(id, HashReply.SILENT);
                     }
                 });
             }
@@ -66,20 +66,20 @@ final class HashRound {
     }
 
     private synchronized @Nullable URI begin(long id, List<URI> urls) {
-        if (answers.containsKey(id) || urls.isEmpty() || !asking.add(id)) {
+        if (replies.containsKey(id) || urls.isEmpty() || !inFlight.add(id)) {
             return null;
         }
         return urls.get(failures.getOrDefault(id, 0) % urls.size());
     }
 
-    private synchronized void answered(long id, HashAnswer answer) {
-        asking.remove(id);
-        switch (answer.state()) {
-            case KNOWN, GONE -> answers.put(id, answer);
+    private synchronized void onResponse(long id, HashReply reply) {
+        inFlight.remove(id);
+        switch (reply.state()) {
+            case KNOWN, GONE -> replies.put(id, reply);
             case PENDING -> failures.remove(id);
             case SILENT -> {
                 if (failures.merge(id, 1, Integer::sum) >= MAX_FAILURES) {
-                    answers.put(id, answer);
+                    replies.put(id, reply);
                 }
             }
         }
@@ -87,7 +87,7 @@ final class HashRound {
 
     /** Returns true if every peer has a final response. */
     synchronized boolean isOver() {
-        return answers.size() == others.size();
+        return replies.size() == others.size();
     }
 
     /** Returns the IDs of the peers. */
@@ -96,17 +96,17 @@ final class HashRound {
     }
 
     /** Returns the final responses received so far. */
-    synchronized Map<Long, HashAnswer> answers() {
-        return Map.copyOf(answers);
+    synchronized Map<Long, HashReply> replies() {
+        return Map.copyOf(replies);
     }
 
     /** Returns the verdict, given this member's own hash. */
     synchronized HashVerdict verdict(long ownId, int ownHash) {
         Map<Long, Integer> hashes = new HashMap<>();
         hashes.put(ownId, ownHash);
-        answers.forEach((id, answer) -> {
-            if (answer.state() == State.KNOWN) {
-                hashes.put(id, answer.hash());
+        replies.forEach((id, reply) -> {
+            if (reply.state() == State.KNOWN) {
+                hashes.put(id, reply.hash());
             }
         });
         return HashVerdict.of(hashes, others.size() + 1);

@@ -3,7 +3,7 @@ package dev.quoin.core.corruption;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.PeerTransport;
-import dev.quoin.core.corruption.HashAnswer.State;
+import dev.quoin.core.corruption.HashReply.State;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.store.Store;
 import java.util.Map;
@@ -60,12 +60,12 @@ public final class InitialCheck {
     /** Starts the check. Its agent stops when the check ends. */
     public void begin() {
         LOG.atInfo().addKeyValue("local-member-id", ownName).log("starting initial corruption check");
-        agent.offer(this::look);
+        agent.offer(this::poll);
     }
 
-    private void look() {
-        HashAnswer own = hashes.ask(round.point());
-        round.ask(peers);
+    private void poll() {
+        HashReply own = hashes.query(round.point());
+        round.query(peers);
         long now = host.clock().nanoTime();
         if (own.state() != State.KNOWN) {
             knownAt = now;
@@ -74,21 +74,21 @@ public final class InitialCheck {
             end(own.hash());
             return;
         }
-        agent.schedule(TICK, this::look);
+        agent.schedule(TICK, this::poll);
     }
 
     private void end(int ownHash) {
-        Map<Long, HashAnswer> answers = round.answers();
+        Map<Long, HashReply> replies = round.replies();
         round.members().forEach(id -> {
-            HashAnswer answer = answers.getOrDefault(id, HashAnswer.PENDING);
-            if (answer.state() == State.KNOWN && answer.hash() != ownHash) {
-                tell(id, "found different hash values from remote peer");
-            } else if (answer.state() != State.KNOWN) {
-                tell(id, "cannot compare hash with remote peer: " + why(answer.state()));
+            HashReply reply = replies.getOrDefault(id, HashReply.PENDING);
+            if (reply.state() == State.KNOWN && reply.hash() != ownHash) {
+                warn(id, "found different hash values from remote peer");
+            } else if (reply.state() != State.KNOWN) {
+                warn(id, "cannot compare hash with remote peer: " + why(reply.state()));
             }
         });
         boolean differs =
-                answers.values().stream().anyMatch(answer -> answer.state() == State.KNOWN && answer.hash() != ownHash);
+                replies.values().stream().anyMatch(reply -> reply.state() == State.KNOWN && reply.hash() != ownHash);
         if (!differs) {
             LOG.atInfo()
                     .addKeyValue("local-member-id", ownName)
@@ -105,7 +105,7 @@ public final class InitialCheck {
         };
     }
 
-    private void tell(long peer, String what) {
+    private void warn(long peer, String what) {
         LOG.atWarn()
                 .addKeyValue("local-member-id", ownName)
                 .addKeyValue("local-member-revision", round.point().revision())

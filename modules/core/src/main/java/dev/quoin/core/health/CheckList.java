@@ -68,9 +68,9 @@ final class CheckList {
 
     /** Registers the endpoints. */
     void register(Map<String, PageHandler> pages) {
-        pages.put("/" + type, (request, answer) -> serve(request, chosen(request), answer));
+        pages.put("/" + type, (request, reply) -> serve(request, chosen(request), reply));
         checks.forEach((name, check) ->
-                pages.put("/" + type + "/" + name, (request, answer) -> serve(request, List.of(check), answer)));
+                pages.put("/" + type + "/" + name, (request, reply) -> serve(request, List.of(check), reply)));
     }
 
     private List<Named> chosen(PageRequest request) {
@@ -88,38 +88,38 @@ final class CheckList {
         return left;
     }
 
-    private void serve(PageRequest request, List<Named> asked, Consumer<Page> answer) {
+    private void serve(PageRequest request, List<Named> requested, Consumer<Page> reply) {
         if (!request.method().equals("GET")) {
-            answer.accept(Page.onlyAllowed("GET"));
+            reply.accept(Page.onlyAllowed("GET"));
         } else {
-            new Round(request, asked, answer).next(0);
+            new Round(request, requested, reply).next(0);
         }
     }
 
     /** Runs the checks of one request sequentially on its event loop. */
     private static final class Round {
         private final PageRequest request;
-        private final List<Named> asked;
-        private final Consumer<Page> answer;
+        private final List<Named> requested;
+        private final Consumer<Page> reply;
         private final List<String> lines = new ArrayList<>();
         private boolean failed;
 
-        Round(PageRequest request, List<Named> asked, Consumer<Page> answer) {
+        Round(PageRequest request, List<Named> requested, Consumer<Page> reply) {
             this.request = request;
-            this.asked = asked;
-            this.answer = answer;
+            this.requested = requested;
+            this.reply = reply;
         }
 
         void next(int at) {
-            if (at == asked.size()) {
-                answer.accept(page());
+            if (at == requested.size()) {
+                reply.accept(page());
                 return;
             }
-            Named check = asked.get(at);
-            check.check.ask(request.loop(), wrong -> {
-                check.count(wrong == null);
-                failed |= wrong != null;
-                lines.add(wrong == null ? "[+]" + check.name + " ok" : "[-]" + check.name + " failed: " + wrong);
+            Named check = requested.get(at);
+            check.check.check(request.loop(), failure -> {
+                check.count(failure == null);
+                failed |= failure != null;
+                lines.add(failure == null ? "[+]" + check.name + " ok" : "[-]" + check.name + " failed: " + failure);
                 next(at + 1);
             });
         }

@@ -23,7 +23,7 @@ final class Checks {
     @FunctionalInterface
     interface Check {
         /** Runs the check on an event loop and reports the result once, on the same loop. */
-        void ask(Executor loop, Consumer<@Nullable String> answer);
+        void check(Executor loop, Consumer<@Nullable String> reply);
     }
 
     Checks(Store store, ConsensusNode consensus, LinearizableReads reads) {
@@ -43,18 +43,18 @@ final class Checks {
     }
 
     /** Checks that the local state can be read. */
-    void serializableRead(Executor loop, Consumer<@Nullable String> answer) {
-        answer.accept(readNow());
+    void serializableRead(Executor loop, Consumer<@Nullable String> reply) {
+        reply.accept(readNow());
     }
 
     /** Checks that a linearizable read succeeds. */
-    void linearizableRead(Executor loop, Consumer<@Nullable String> answer) {
+    void linearizableRead(Executor loop, Consumer<@Nullable String> reply) {
         String trouble = consensus.trouble();
         if (!trouble.isEmpty()) {
-            answer.accept(trouble);
+            reply.accept(trouble);
             return;
         }
-        reads.begin(loop, Priority.URGENT, () -> answer.accept(readNow()), error -> answer.accept(error.text()));
+        reads.begin(loop, Priority.URGENT, () -> reply.accept(readNow()), error -> reply.accept(error.text()));
     }
 
     private @Nullable String readNow() {
@@ -66,12 +66,12 @@ final class Checks {
         }
     }
 
-    void noCorruption(Executor loop, Consumer<@Nullable String> answer) {
+    void noCorruption(Executor loop, Consumer<@Nullable String> reply) {
         boolean corrupt = alarms().stream().anyMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT);
-        answer.accept(corrupt ? "alarm activated: CORRUPT" : null);
+        reply.accept(corrupt ? "alarm activated: CORRUPT" : null);
     }
 
-    void noLearner(Executor loop, Consumer<@Nullable String> answer) {
-        answer.accept(consensus.status().learner() ? "not supported for learner" : null);
+    void noLearner(Executor loop, Consumer<@Nullable String> reply) {
+        reply.accept(consensus.status().learner() ? "not supported for learner" : null);
     }
 }

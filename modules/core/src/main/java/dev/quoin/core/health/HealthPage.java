@@ -33,30 +33,30 @@ final class HealthPage implements PageHandler {
     }
 
     @Override
-    public void serve(PageRequest request, Consumer<Page> answer) {
+    public void serve(PageRequest request, Consumer<Page> reply) {
         if (!request.method().equals("GET")) {
-            answer.accept(Page.onlyAllowed("GET"));
+            reply.accept(Page.onlyAllowed("GET"));
             return;
         }
         boolean serializable = request.first("serializable").equals("true");
         String alarm = alarm(request.query().getOrDefault("exclude", List.of()));
         if (alarm != null) {
-            answer.accept(page(alarm));
+            reply.accept(page(alarm));
         } else if (!serializable && !checks.hasLeader()) {
-            answer.accept(page("RAFT NO LEADER"));
+            reply.accept(page("RAFT NO LEADER"));
         } else {
             read(
                     serializable,
                     request.loop(),
-                    wrong -> answer.accept(page(wrong == null ? null : "RANGE ERROR:" + wrong)));
+                    failure -> reply.accept(page(failure == null ? null : "RANGE ERROR:" + failure)));
         }
     }
 
-    private void read(boolean serializable, Executor loop, Consumer<@Nullable String> answer) {
+    private void read(boolean serializable, Executor loop, Consumer<@Nullable String> reply) {
         if (serializable) {
-            checks.serializableRead(loop, answer);
+            checks.serializableRead(loop, reply);
         } else {
-            checks.linearizableRead(loop, answer);
+            checks.linearizableRead(loop, reply);
         }
     }
 
@@ -73,13 +73,13 @@ final class HealthPage implements PageHandler {
         return null;
     }
 
-    private Page page(@Nullable String wrong) {
-        count(wrong == null);
-        if (wrong == null) {
+    private Page page(@Nullable String failure) {
+        count(failure == null);
+        if (failure == null) {
             return Page.text("{\"health\":\"true\",\"reason\":\"\"}");
         }
-        LOG.atWarn().addKeyValue("reason", wrong).log("serving /health false");
-        return Page.error(503, "{\"health\":\"false\",\"reason\":\"" + Json.escape(wrong) + "\"}");
+        LOG.atWarn().addKeyValue("reason", failure).log("serving /health false");
+        return Page.error(503, "{\"health\":\"false\",\"reason\":\"" + Json.escape(failure) + "\"}");
     }
 
     private synchronized void count(boolean ok) {

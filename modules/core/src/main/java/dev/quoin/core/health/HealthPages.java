@@ -39,7 +39,7 @@ public final class HealthPages implements Pages {
                 .add("linearizable_read", checks::linearizableRead)
                 .add("non_learner", checks::noLearner)
                 .register(pages);
-        pages.put("/version", (request, answer) -> answer.accept(version(request)));
+        pages.put("/version", (request, reply) -> reply.accept(version(request)));
     }
 
     @Override
@@ -55,7 +55,7 @@ public final class HealthPages implements Pages {
     /** Returns the peer port's endpoints for the versions, the member list and the downgrade status. */
     public Pages forPeers(PageHandler members) {
         return path -> switch (path) {
-            case "/version" -> (request, answer) -> answer.accept(peerVersion(request));
+            case "/version" -> (request, reply) -> reply.accept(peerVersion(request));
             case "/members" -> members;
             case "/downgrade/enabled" -> this::downgrade;
             default -> null;
@@ -79,18 +79,18 @@ public final class HealthPages implements Pages {
     /**
      * Serves the downgrade status. As in etcd, the read is linearizable, so a joining member never sees a stale value.
      */
-    private void downgrade(PageRequest request, Consumer<Page> answer) {
+    private void downgrade(PageRequest request, Consumer<Page> reply) {
         if (!request.method().equals("GET")) {
-            answer.accept(Page.onlyAllowed("GET"));
+            reply.accept(Page.onlyAllowed("GET"));
             return;
         }
-        checks.linearizableRead(request.loop(), wrong -> {
-            if (wrong != null) {
-                answer.accept(Page.error(500, "failed linearized read: " + wrong));
+        checks.linearizableRead(request.loop(), failure -> {
+            if (failure != null) {
+                reply.accept(Page.error(500, "failed linearized read: " + failure));
                 return;
             }
             try (StoreView view = store.openView()) {
-                answer.accept(Page.text(Boolean.toString(ClusterTable.downgrade(view.backend()) != null)));
+                reply.accept(Page.text(Boolean.toString(ClusterTable.downgrade(view.backend()) != null)));
             }
         });
     }

@@ -23,9 +23,9 @@ final class MembersPage implements PageHandler {
     }
 
     @Override
-    public void serve(PageRequest request, Consumer<Page> answer) {
+    public void serve(PageRequest request, Consumer<Page> reply) {
         if (!request.method().equals("GET")) {
-            answer.accept(Page.onlyAllowed("GET"));
+            reply.accept(Page.onlyAllowed("GET"));
             return;
         }
         List<Member> members;
@@ -33,7 +33,7 @@ final class MembersPage implements PageHandler {
             members = ClusterTable.members(view.backend());
         }
         String list = members.stream().map(MembersPage::json).collect(Collectors.joining(",", "[", "]\n"));
-        answer.accept(Page.of(200, "application/json", Map.of("X-Etcd-Cluster-ID", Long.toHexString(clusterId)), list));
+        reply.accept(Page.of(200, "application/json", Map.of("X-Etcd-Cluster-ID", Long.toHexString(clusterId)), list));
     }
 
     private static String json(Member member) {

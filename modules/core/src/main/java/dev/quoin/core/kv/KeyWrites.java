@@ -45,7 +45,7 @@ public final class KeyWrites {
      */
     public byte @Nullable [] put(StoreTxn txn, PutCommand put) {
         counts.puts.increment();
-        Piece given = put.value();
+        RequestSlice given = put.value();
         counts.putBytes.add(put.keyLength() + given.length());
         if (!put.ignoreValue() && !put.ignoreLease()) {
             return txn.put(put.key(), given.array(), given.offset(), given.length(), put.lease());

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** A decoded {@code PutRequest} whose value stays in the request's bytes. Its thread may reuse it for many requests. */
 public final class PutCommand {
     private final WireReader reader = new WireReader();
-    private final Piece key = new Piece();
-    private final Piece value = new Piece();
+    private final RequestSlice key = new RequestSlice();
+    private final RequestSlice value = new RequestSlice();
     private byte @Nullable [] keyCopy;
     private long lease;
     private boolean prevKv;
@@ -100,7 +100,7 @@ public final class PutCommand {
     }
 
     /** Returns the value as a slice of the request. */
-    Piece value() {
+    RequestSlice value() {
         return value;
     }
 

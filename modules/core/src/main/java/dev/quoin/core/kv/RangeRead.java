@@ -1,7 +1,7 @@
 package dev.quoin.core.kv;
 
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.HeapBudget;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.KeyScan;
@@ -35,7 +35,7 @@ public final class RangeRead implements AutoCloseable {
     private final RangeQuery query;
     private final WireBuffer header;
     private final IntFunction<ByteBuffer> allocator;
-    private final HeapBudget.Share heap;
+    private final HeapBudget.Reservation heap;
     private final long revision;
     private final KvRecord fields = new KvRecord();
     private @Nullable KeyScan scan;
@@ -68,7 +68,7 @@ public final class RangeRead implements AutoCloseable {
         this.query = query;
         this.header = header;
         this.allocator = allocator;
-        this.heap = heap.share();
+        this.heap = heap.newReservation();
         this.revision = view.checkRevision(query.revision());
     }
 
@@ -96,7 +96,7 @@ public final class RangeRead implements AutoCloseable {
         if (wantsAnother() && !scan().nextRecords(this::appendNext)) {
             return true;
         }
-        return lookFurther(counting);
+        return scanRemaining(counting);
     }
 
     /**
@@ -104,17 +104,17 @@ public final class RangeRead implements AutoCloseable {
      *
      * @throws IllegalArgumentException with the client's error if the response exceeds the maximum message size
      */
-    public void requireAnswerable() {
+    public void requireWithinMessageLimit() {
         if (size() > MAX_RESPONSE) {
-            throw Answers.refusal(
+            throw CallResponses.refusal(
                     StatusCode.RESOURCE_EXHAUSTED,
                     "grpc: trying to send message larger than max (" + size() + " vs. " + Integer.MAX_VALUE + ")");
         }
     }
 
     /** Scans the records that are only counted, or that are collected for filtering and sorting. */
-    private boolean lookFurther(boolean counting) {
-        for (; goesOn(); keysLeft--) {
+    private boolean scanRemaining(boolean counting) {
+        for (; hasBudget(); keysLeft--) {
             if (uncounted == SCAN_TO_COUNT) {
                 return counting && countRest();
             }
@@ -132,7 +132,7 @@ public final class RangeRead implements AutoCloseable {
         return false;
     }
 
-    private boolean goesOn() {
+    private boolean hasBudget() {
         return keysLeft > 0 && size() < enoughBytes;
     }
 
@@ -145,7 +145,7 @@ public final class RangeRead implements AutoCloseable {
         keysLeft--;
         count++;
         append(record);
-        return goesOn() && wantsAnother();
+        return hasBudget() && wantsAnother();
     }
 
     private boolean countRest() {
@@ -189,7 +189,7 @@ public final class RangeRead implements AutoCloseable {
             if (rows == null) {
                 rows = new SortedRows(query.sortTarget(), query.sortOrder());
             }
-            heap.take(record.remaining() + SortedRows.OVERHEAD);
+            heap.reserve(record.remaining() + SortedRows.OVERHEAD);
             rows.add(record, fields);
         }
     }

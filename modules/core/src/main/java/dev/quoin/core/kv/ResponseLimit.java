@@ -15,7 +15,7 @@ public final class ResponseLimit implements AutoCloseable {
     private static final int RECORD_OVERHEAD = 48;
 
     private final HeapBudget heap;
-    private final HeapBudget.Share share;
+    private final HeapBudget.Reservation share;
     private boolean omitsRecords;
 
     /**
@@ -25,7 +25,7 @@ public final class ResponseLimit implements AutoCloseable {
      */
     public ResponseLimit(HeapBudget heap, boolean isAwaited) {
         this.heap = heap;
-        this.share = heap.share();
+        this.share = heap.newReservation();
         this.omitsRecords = !isAwaited;
     }
 
@@ -52,7 +52,7 @@ public final class ResponseLimit implements AutoCloseable {
      * @throws RequestException if the limit is exceeded
      */
     void reserve(int bytes) {
-        share.take(2L * bytes);
+        share.reserve(2L * bytes);
     }
 
     void exceeded() {

@@ -3,7 +3,7 @@ package dev.quoin.core.kv;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.wire.WireException;
 import dev.quoin.core.wire.WireReader;
@@ -41,7 +41,7 @@ public final class TxnDecoding {
             if (isTooDeep(request)) {
                 throw new RequestException(EtcdError.TOO_MANY_OPS);
             }
-            throw Answers.undecodable(e);
+            throw CallResponses.undecodable(e);
         }
     }
 

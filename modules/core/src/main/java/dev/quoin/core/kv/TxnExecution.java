@@ -136,12 +136,12 @@ public final class TxnExecution {
     private Level execute(TxnRequest txn) {
         Level level = new Level(path.remove());
         for (RequestOp op : branch(txn, level.succeeded)) {
-            level.responses.message(TxnResponse.RESPONSES_FIELD_NUMBER, answer(op));
+            level.responses.message(TxnResponse.RESPONSES_FIELD_NUMBER, executeOp(op));
         }
         return level;
     }
 
-    private ResponseParts answer(RequestOp op) {
+    private ResponseParts executeOp(RequestOp op) {
         return switch (op.getRequestCase()) {
             case REQUEST_RANGE -> op(ResponseOp.RESPONSE_RANGE_FIELD_NUMBER, range(op));
             case REQUEST_PUT -> op(ResponseOp.RESPONSE_PUT_FIELD_NUMBER, put(op.getRequestPut()));

@@ -16,10 +16,10 @@ final class Checkpoints {
     /** The same interval as in etcd. */
     static final long INTERVAL_SECONDS = 300;
 
-    private static final long INTERVAL = INTERVAL_SECONDS * Pace.SECOND;
-    private static final int LEASES_A_REQUEST = 1000;
+    private static final long INTERVAL = INTERVAL_SECONDS * LeaseTiming.SECOND;
+    private static final int LEASES_PER_REQUEST = 1000;
     /** At two ticks per second, 1 million leases take less than a minute. */
-    private static final int REQUESTS_A_TICK = 10;
+    private static final int REQUESTS_PER_TICK = 10;
 
     private final LeaseProposals proposals;
     private final Deque<TimedLease> queue = new ArrayDeque<>();
@@ -36,8 +36,8 @@ final class Checkpoints {
     }
 
     /** Drops the leases that no longer exist. */
-    void retain(Predicate<TimedLease> lives) {
-        queue.removeIf(lives.negate());
+    void retain(Predicate<TimedLease> isLive) {
+        queue.removeIf(isLive.negate());
     }
 
     private void enqueue(TimedLease lease, long now) {
@@ -48,11 +48,11 @@ final class Checkpoints {
     /**
      * Proposes the checkpoints that are due.
      *
-     * @param lives tests whether a lease still exists
+     * @param isLive tests whether a lease still exists
      */
-    void tick(long now, Predicate<TimedLease> lives) {
-        for (int i = 0; i < REQUESTS_A_TICK && isDue(now); i++) {
-            propose(now, lives);
+    void tick(long now, Predicate<TimedLease> isLive) {
+        for (int i = 0; i < REQUESTS_PER_TICK && isDue(now); i++) {
+            propose(now, isLive);
         }
     }
 
@@ -61,16 +61,16 @@ final class Checkpoints {
         return first != null && first.checkpointAt - now <= 0;
     }
 
-    private void propose(long now, Predicate<TimedLease> lives) {
+    private void propose(long now, Predicate<TimedLease> isLive) {
         LeaseCheckpointRequest.Builder request = LeaseCheckpointRequest.newBuilder();
         List<TimedLease> leases = new ArrayList<>();
-        for (int i = 0; i < LEASES_A_REQUEST && isDue(now); i++) {
+        for (int i = 0; i < LEASES_PER_REQUEST && isDue(now); i++) {
             TimedLease lease = queue.removeFirst();
-            if (!lives.test(lease)) {
+            if (!isLive.test(lease)) {
                 continue;
             }
             enqueue(lease, now);
-            long left = lease.beginNote(now);
+            long left = lease.beginCheckpoint(now);
             if (left > 0) {
                 leases.add(lease);
                 request.addCheckpoints(
@@ -78,7 +78,7 @@ final class Checkpoints {
             }
         }
         if (!leases.isEmpty()) {
-            proposals.checkpoint(request.build(), error -> leases.forEach(lease -> lease.endNote(error == null)));
+            proposals.checkpoint(request.build(), error -> leases.forEach(lease -> lease.endCheckpoint(error == null)));
         }
     }
 }

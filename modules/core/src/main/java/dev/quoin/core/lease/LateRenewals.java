@@ -14,28 +14,28 @@ final class LateRenewals {
      * Each keep-alive stream has at most one waiting renewal, but streams can accumulate while an alarm blocks
      * revocations.
      */
-    private static final int MOST = 1 << 16;
+    private static final int MAX_WAITING = 1 << 16;
 
     private final Map<Long, List<Runnable>> waiting = new HashMap<>();
     private int count;
 
     /** Defers a response until the lease is deleted. Returns false if too many are waiting. */
-    synchronized boolean add(long lease, Runnable answer) {
-        if (count >= MOST) {
+    synchronized boolean add(long lease, Runnable complete) {
+        if (count >= MAX_WAITING) {
             return false;
         }
         count++;
-        waiting.computeIfAbsent(lease, id -> new ArrayList<>()).add(answer);
+        waiting.computeIfAbsent(lease, id -> new ArrayList<>()).add(complete);
         return true;
     }
 
     /** Completes the renewals of a deleted lease. */
-    void answer(long lease) {
+    void complete(long lease) {
         take(lease).forEach(Runnable::run);
     }
 
     /** Completes all renewals, because this member no longer tracks leases. */
-    void answerAll() {
+    void completeAll() {
         takeAll().forEach(Runnable::run);
     }
 
@@ -43,9 +43,9 @@ final class LateRenewals {
         if (count == 0) {
             return List.of();
         }
-        List<Runnable> answers = waiting.remove(lease);
-        count -= answers == null ? 0 : answers.size();
-        return answers == null ? List.of() : answers;
+        List<Runnable> replies = waiting.remove(lease);
+        count -= replies == null ? 0 : replies.size();
+        return replies == null ? List.of() : replies;
     }
 
     private synchronized List<Runnable> takeAll() {

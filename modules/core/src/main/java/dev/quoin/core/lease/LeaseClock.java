@@ -3,7 +3,7 @@ package dev.quoin.core.lease;
 import dev.quoin.api.host.Clock;
 
 /**
- * The monotonic clock that times leases. It stops while a batch takes longer than {@link Pace#TICK} to apply.
+ * The monotonic clock that times leases. It stops while a batch takes longer than {@link LeaseTiming#TICK} to apply.
  *
  * <p>Some renewals wait for the apply thread: all on a shared log, those that clear a checkpoint, and those behind them
  * in the same stream. Their leases must not expire meanwhile. No revocation could be applied in that time anyway. The
@@ -42,7 +42,7 @@ final class LeaseClock {
     void batchStarted() {
         State current = state;
         if (!current.applying()) {
-            state = new State(current.stoppedNanos(), true, host.nanoTime() + Pace.TICK);
+            state = new State(current.stoppedNanos(), true, host.nanoTime() + LeaseTiming.TICK);
         }
     }
 

@@ -15,6 +15,6 @@ public record LeaseOptions(Duration minTtl, boolean fastKeepAlive, boolean urgen
 
     /** Returns the minimum TTL in seconds, rounded up. */
     public long minSeconds() {
-        return Math.ceilDiv(minTtl.toNanos(), Pace.SECOND);
+        return Math.ceilDiv(minTtl.toNanos(), LeaseTiming.SECOND);
     }
 }

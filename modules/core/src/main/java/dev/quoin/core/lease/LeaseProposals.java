@@ -12,12 +12,12 @@ public interface LeaseProposals {
     /**
      * An expired lease.
      *
-     * @param stillEnded checked again just before the revocation is proposed, on any thread
+     * @param stillExpired checked again just before the revocation is proposed, on any thread
      */
-    record Ended(long id, BooleanSupplier stillEnded) {}
+    record Expired(long id, BooleanSupplier stillExpired) {}
 
     /** Proposes revocations after confirming that this member still leads. Skips leases that were renewed meanwhile. */
-    void revoke(List<Ended> leases);
+    void revoke(List<Expired> leases);
 
     /**
      * Proposes a checkpoint of remaining TTLs.

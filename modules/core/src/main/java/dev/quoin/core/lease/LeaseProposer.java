@@ -33,15 +33,15 @@ public final class LeaseProposer implements LeaseProposals {
      * know that it lost leadership. Its proposals would then reach the new leader, which may have renewed the lease.
      */
     @Override
-    public void revoke(List<Ended> leases) {
+    public void revoke(List<Expired> leases) {
         reads.barrier(Priority.URGENT, () -> revokeIfStillEnded(leases), error -> {
             // The expiry queue retries these leases.
         });
     }
 
-    private void revokeIfStillEnded(List<Ended> leases) {
-        for (Ended lease : leases) {
-            if (lease.stillEnded().getAsBoolean()) {
+    private void revokeIfStillEnded(List<Expired> leases) {
+        for (Expired lease : leases) {
+            if (lease.stillExpired().getAsBoolean()) {
                 proposeRevocation(lease.id());
             }
         }

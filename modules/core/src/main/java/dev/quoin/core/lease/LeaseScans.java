@@ -6,7 +6,7 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.read.LocalState;
@@ -147,13 +147,13 @@ public final class LeaseScans {
     }
 
     /** Adds the keys to a response for a peer that does not read them from its own store, such as an etcd member. */
-    void answerWithKeys(LeaseTimeToLiveResponse time, Completion<byte[]> answer) {
-        if (!reader.offer(() -> answerWithKeysOnReader(time, answer))) {
-            answer.failed(new ClusterException(Reason.OVERLOADED, "too many lease scans are pending"));
+    void replyWithKeys(LeaseTimeToLiveResponse time, Completion<byte[]> reply) {
+        if (!reader.offer(() -> replyWithKeysOnReader(time, reply))) {
+            reply.failed(new ClusterException(Reason.OVERLOADED, "too many lease scans are pending"));
         }
     }
 
-    private void answerWithKeysOnReader(LeaseTimeToLiveResponse time, Completion<byte[]> answer) {
+    private void replyWithKeysOnReader(LeaseTimeToLiveResponse time, Completion<byte[]> reply) {
         WireBuffer response = new WireBuffer(0);
         boolean complete;
         try (StoreView view = openOnReader()) {
@@ -164,13 +164,13 @@ public final class LeaseScans {
                 return response.size() <= MAX_PEER_BYTES;
             });
         } catch (StorageException e) {
-            answer.failed(new ClusterException(Reason.OVERLOADED, "cannot read the keys of the lease", e));
+            reply.failed(new ClusterException(Reason.OVERLOADED, "cannot read the keys of the lease", e));
             return;
         }
         if (complete) {
-            answer.done(response.finish());
+            reply.done(response.finish());
         } else {
-            answer.failed(new ClusterException(Reason.OVERLOADED, "the lease has too many keys; ask the leader"));
+            reply.failed(new ClusterException(Reason.OVERLOADED, "the lease has too many keys; ask the leader"));
         }
     }
 
@@ -196,11 +196,11 @@ public final class LeaseScans {
                 scan.accept(view);
             } catch (RuntimeException e) {
                 // Failing a cancelled call also frees its transport buffers.
-                Answers.fail(call, e);
+                CallResponses.fail(call, e);
             }
         });
         if (!accepted) {
-            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
     }
 
@@ -217,7 +217,7 @@ public final class LeaseScans {
     /** Stops a scan if the client has left, the transport is out of memory, or the member is stopping. */
     private void requireWanted(Call call) {
         if (call.isCancelled()) {
-            throw Answers.refusal(StatusCode.CANCELLED, "");
+            throw CallResponses.refusal(StatusCode.CANCELLED, "");
         }
         if (reader.isClosing()) {
             throw new RequestException(EtcdError.STOPPED);

@@ -67,15 +67,15 @@ public final class LeaseTable {
     }
 
     /**
-     * Visits up to {@code most} leases.
+     * Visits up to {@code max} leases.
      *
      * @param from the key to start at, or null for the first lease
      * @return the key to continue at, or null if all leases have been visited
      */
-    static byte @Nullable [] forSome(ReadView view, byte @Nullable [] from, int most, Consumer<Row> visitor) {
+    static byte @Nullable [] forSome(ReadView view, byte @Nullable [] from, int max, Consumer<Row> visitor) {
         try (Cursor rows = view.cursor(Tables.LEASE, from, null)) {
             boolean on = rows.first();
-            for (int seen = 0; on && seen < most; seen++) {
+            for (int seen = 0; on && seen < max; seen++) {
                 visitor.accept(row(rows.key().getLong(rows.key().position()), rows.value()));
                 on = rows.next();
             }

@@ -82,8 +82,8 @@ public final class Lessor implements AutoCloseable {
     }
 
     /** Sets the path for proposals. Must be called before this member becomes the leader. */
-    public void proposeThrough(LeaseProposals way) {
-        proposals = way;
+    public void proposeThrough(LeaseProposals leaseProposals) {
+        proposals = leaseProposals;
     }
 
     /** Sets the barrier that precedes each take-over. Required unless the store never lags behind the log. */
@@ -126,7 +126,7 @@ public final class Lessor implements AutoCloseable {
     private void awaitBarrier(long started) {
         if (isCurrent(started)) {
             // Retry after any error: an engine that is still starting reports STOPPED. Closing drops the timer.
-            barrier.await(() -> takeOver(started), error -> agent.schedule(Pace.TICK, () -> awaitBarrier(started)));
+            barrier.await(() -> takeOver(started), error -> agent.schedule(LeaseTiming.TICK, () -> awaitBarrier(started)));
         }
     }
 
@@ -135,8 +135,8 @@ public final class Lessor implements AutoCloseable {
     }
 
     private void takeOver(long started) {
-        LeaseProposals way = Objects.requireNonNull(proposals, "the log is not open");
-        PrimaryLessor begun = new PrimaryLessor(clock, store, way, agent, extendNanos, counts);
+        LeaseProposals leaseProposals = Objects.requireNonNull(proposals, "the log is not open");
+        PrimaryLessor begun = new PrimaryLessor(clock, store, leaseProposals, agent, extendNanos, counts);
         synchronized (this) {
             if (!isCurrent(started)) {
                 return;
@@ -178,7 +178,7 @@ public final class Lessor implements AutoCloseable {
     private void post(Runnable task) {
         if (!agent.offer(task)) {
             // The inbox is full. A delay can only make leases live longer.
-            agent.schedule(Pace.TICK, task);
+            agent.schedule(LeaseTiming.TICK, task);
         }
     }
 
@@ -251,11 +251,11 @@ public final class Lessor implements AutoCloseable {
     }
 
     /** Records an applied checkpoint. Apply thread only. */
-    void noted(long id, long remainingSeconds) {
+    void checkpointed(long id, long remainingSeconds) {
         PrimaryLessor current = primary;
         TimedLease lease = current == null ? null : current.known(id);
         if (lease != null) {
-            lease.noted(remainingSeconds);
+            lease.checkpointed(remainingSeconds);
         }
     }
 
@@ -273,17 +273,17 @@ public final class Lessor implements AutoCloseable {
             renewed.accept(0);
         } else {
             switch (lease.renew(now())) {
-                case TOO_LATE -> current.onceGone(lease, () -> renewed.accept(0));
+                case TOO_LATE -> current.whenRevoked(lease, () -> renewed.accept(0));
                 case DONE -> {
                     counts.renewed.increment();
                     renewed.accept(lease.ttlSeconds);
                 }
-                case NOTE_IN_THE_WAY -> renewWithoutNote(current, lease, renewed, failed);
+                case NOTE_IN_THE_WAY -> clearCheckpointAndRenew(current, lease, renewed, failed);
             }
         }
     }
 
-    private void renewWithoutNote(
+    private void clearCheckpointAndRenew(
             PrimaryLessor current, TimedLease lease, LongConsumer renewed, Consumer<EtcdError> failed) {
         LeaseCheckpoint nothing =
                 LeaseCheckpoint.newBuilder().setID(lease.id).setRemainingTTL(0).build();
@@ -297,9 +297,9 @@ public final class Lessor implements AutoCloseable {
                             if (error != null) {
                                 failed.accept(error);
                             } else if (anew) {
-                                renewed.accept(current.lives(lease) ? lease.ttlSeconds : 0);
+                                renewed.accept(current.isLive(lease) ? lease.ttlSeconds : 0);
                             } else {
-                                current.onceGone(lease, () -> renewed.accept(0));
+                                current.whenRevoked(lease, () -> renewed.accept(0));
                             }
                         });
     }
@@ -316,7 +316,7 @@ public final class Lessor implements AutoCloseable {
     public long secondsLeft(long id) {
         PrimaryLessor current = primary;
         TimedLease lease = current == null ? null : current.find(id);
-        return lease == null ? -1 : Math.max(0, Math.floorDiv(lease.endsAt() - now(), Pace.SECOND));
+        return lease == null ? -1 : Math.max(0, Math.floorDiv(lease.expiresAt() - now(), LeaseTiming.SECOND));
     }
 
     /** Returns the IDs of all leases, the first to expire first. Scans the lease table. */
@@ -325,7 +325,7 @@ public final class Lessor implements AutoCloseable {
         long now = lessor.now();
         return ExpiryOrder.of(view.backend(), row -> {
             TimedLease timed = current == null ? null : current.known(row.id());
-            return timed == null ? row.secondsLeft() * Pace.SECOND : timed.endsAt() - now;
+            return timed == null ? row.secondsLeft() * LeaseTiming.SECOND : timed.expiresAt() - now;
         });
     }
 

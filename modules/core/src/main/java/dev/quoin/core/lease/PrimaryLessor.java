@@ -19,10 +19,10 @@ final class PrimaryLessor {
     /**
      * The number of leases per step. A step takes a few milliseconds, and the agent runs its other tasks between steps.
      */
-    static final int LEASES_A_STEP = 5000;
+    static final int LEASES_PER_STEP = 5000;
 
     /** The delay before a lost revocation is proposed again. */
-    private static final long RETRY = 3 * Pace.SECOND;
+    private static final long RETRY = 3 * LeaseTiming.SECOND;
 
     private final LeaseClock clock;
     private final Store store;
@@ -35,7 +35,7 @@ final class PrimaryLessor {
     private final LateRenewals lateRenewals = new LateRenewals();
     private final PriorityQueue<TimedLease> queue =
             new PriorityQueue<>(Comparator.comparingLong((TimedLease lease) -> lease.expiryCheckAt));
-    private @Nullable EndSpread spread = new EndSpread();
+    private @Nullable ExpirySpreader spread = new ExpirySpreader();
     private volatile boolean over;
 
     /**
@@ -68,7 +68,7 @@ final class PrimaryLessor {
     /** Stops all work and completes the late renewals, after leadership is lost or the store is replaced. */
     void end() {
         over = true;
-        lateRenewals.answerAll();
+        lateRenewals.completeAll();
     }
 
     LeaseProposals proposals() {
@@ -80,13 +80,13 @@ final class PrimaryLessor {
     }
 
     private void takeOver(byte @Nullable [] from) {
-        EndSpread ends = spread;
+        ExpirySpreader ends = spread;
         if (over || ends == null) {
             return;
         }
         byte[] next;
         try (StoreView view = store.openView()) {
-            next = LeaseTable.forSome(view.backend(), from, LEASES_A_STEP, row -> takeOver(row, ends));
+            next = LeaseTable.forSome(view.backend(), from, LEASES_PER_STEP, row -> takeOver(row, ends));
         }
         if (next != null) {
             agent.schedule(0, () -> takeOver(next));
@@ -95,9 +95,9 @@ final class PrimaryLessor {
         }
     }
 
-    private void takeOver(LeaseTable.Row row, EndSpread ends) {
+    private void takeOver(LeaseTable.Row row, ExpirySpreader ends) {
         if (!leases.containsKey(row.id())) {
-            TimedLease lease = new TimedLease(row, ends.place(extendedEnd(row)));
+            TimedLease lease = new TimedLease(row, ends.assignExpiry(extendedEnd(row)));
             if (leases.putIfAbsent(row.id(), lease) == null) {
                 track(lease);
             }
@@ -105,15 +105,15 @@ final class PrimaryLessor {
     }
 
     private long extendedEnd(LeaseTable.Row row) {
-        return now() + extendNanos + row.secondsLeft() * Pace.SECOND;
+        return now() + extendNanos + row.secondsLeft() * LeaseTiming.SECOND;
     }
 
     /** Queues a lease for expiry and checkpoints. Invariant: a tick is scheduled whenever the queue is not empty. */
     private void track(TimedLease lease) {
         if (queue.isEmpty()) {
-            agent.schedule(Pace.TICK, this::tick);
+            agent.schedule(LeaseTiming.TICK, this::tick);
         }
-        enqueue(lease, lease.endsAt());
+        enqueue(lease, lease.expiresAt());
         checkpoints.add(lease, now());
     }
 
@@ -127,30 +127,30 @@ final class PrimaryLessor {
      * and a client that grants and revokes long leases would fill the heap.
      */
     private void dropRevoked() {
-        if (queue.size() > 2L * leases.size() + LEASES_A_STEP) {
-            queue.removeIf(lease -> !lives(lease));
-            checkpoints.retain(this::lives);
+        if (queue.size() > 2L * leases.size() + LEASES_PER_STEP) {
+            queue.removeIf(lease -> !isLive(lease));
+            checkpoints.retain(this::isLive);
         }
     }
 
     /** Starts timing a lease whose grant is committed. Apply thread only. */
     void granted(LeaseTable.Row row) {
-        TimedLease lease = new TimedLease(row, now() + row.secondsLeft() * Pace.SECOND);
+        TimedLease lease = new TimedLease(row, now() + row.secondsLeft() * LeaseTiming.SECOND);
         leases.put(row.id(), lease);
         post(() -> track(lease));
     }
 
     void revoked(long id) {
         leases.remove(id);
-        lateRenewals.answer(id);
+        lateRenewals.complete(id);
     }
 
-    /** Runs {@code answer} once an expired lease is deleted, or once leadership is lost. */
-    void onceGone(TimedLease lease, Runnable answer) {
-        if (!lateRenewals.add(lease.id, answer)) {
-            answer.run();
-        } else if (!lives(lease)) {
-            lateRenewals.answer(lease.id);
+    /** Runs {@code reply} once an expired lease is deleted, or once leadership is lost. */
+    void whenRevoked(TimedLease lease, Runnable reply) {
+        if (!lateRenewals.add(lease.id, reply)) {
+            reply.run();
+        } else if (!isLive(lease)) {
+            lateRenewals.complete(lease.id);
         }
     }
 
@@ -173,34 +173,34 @@ final class PrimaryLessor {
                 return null;
             }
             TimedLease fresh = new TimedLease(row, extendedEnd(row));
-            TimedLease there = leases.putIfAbsent(id, fresh);
-            if (there == null) {
+            TimedLease existing = leases.putIfAbsent(id, fresh);
+            if (existing == null) {
                 post(() -> track(fresh));
             }
-            return there == null ? fresh : there;
+            return existing == null ? fresh : existing;
         }
     }
 
-    boolean lives(TimedLease lease) {
+    boolean isLive(TimedLease lease) {
         return !over && leases.get(lease.id) == lease;
     }
 
     private void tick() {
-        endDue(0);
+        expireDue(0);
     }
 
     /** Expires the due leases in bounded steps, because many queue entries may have been renewed meanwhile. */
-    private void endDue(int revokedBefore) {
+    private void expireDue(int revokedBefore) {
         if (over) {
             return;
         }
         long now = now();
-        List<LeaseProposals.Ended> ended = new ArrayList<>();
-        int looked = 0;
-        while (isDue(now) && revokedBefore + ended.size() < Pace.REVOKES_A_TICK && looked++ < LEASES_A_STEP) {
+        List<LeaseProposals.Expired> ended = new ArrayList<>();
+        int examined = 0;
+        while (isDue(now) && revokedBefore + ended.size() < LeaseTiming.REVOKES_PER_TICK && examined++ < LEASES_PER_STEP) {
             TimedLease lease = queue.remove();
             if (end(lease, now)) {
-                ended.add(new LeaseProposals.Ended(lease.id, () -> lives(lease) && lease.end(now())));
+                ended.add(new LeaseProposals.Expired(lease.id, () -> isLive(lease) && lease.end(now())));
             }
         }
         if (!ended.isEmpty()) {
@@ -208,13 +208,13 @@ final class PrimaryLessor {
             proposals.revoke(ended);
         }
         int revoked = revokedBefore + ended.size();
-        if (isDue(now) && revoked < Pace.REVOKES_A_TICK) {
-            agent.schedule(0, () -> endDue(revoked));
+        if (isDue(now) && revoked < LeaseTiming.REVOKES_PER_TICK) {
+            agent.schedule(0, () -> expireDue(revoked));
         } else {
             dropRevoked();
-            checkpoints.tick(now, this::lives);
+            checkpoints.tick(now, this::isLive);
             if (!queue.isEmpty()) {
-                agent.schedule(Pace.TICK, this::tick);
+                agent.schedule(LeaseTiming.TICK, this::tick);
             }
         }
     }
@@ -225,11 +225,11 @@ final class PrimaryLessor {
     }
 
     private boolean end(TimedLease lease, long now) {
-        boolean ended = lease.hasEnded(now);
-        if (!lives(lease) || ended && isGone(lease)) {
+        boolean ended = lease.hasExpired(now);
+        if (!isLive(lease) || ended && isGone(lease)) {
             return false;
         }
-        enqueue(lease, ended ? now + RETRY : lease.endsAt());
+        enqueue(lease, ended ? now + RETRY : lease.expiresAt());
         return ended;
     }
 
@@ -240,14 +240,14 @@ final class PrimaryLessor {
                 return false;
             }
         }
-        lateRenewals.answer(lease.id);
+        lateRenewals.complete(lease.id);
         return true;
     }
 
     private void post(Runnable task) {
         if (!agent.offer(task)) {
             // The inbox is full. A delay can only make the lease live longer.
-            agent.schedule(Pace.TICK, task);
+            agent.schedule(LeaseTiming.TICK, task);
         }
     }
 

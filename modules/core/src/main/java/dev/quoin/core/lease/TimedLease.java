@@ -12,9 +12,9 @@ final class TimedLease {
     /** The time of the next checkpoint. Used only by the lessor's agent. */
     long checkpointAt;
 
-    private volatile long endsAt;
-    private boolean noted;
-    private boolean noting;
+    private volatile long expiresAt;
+    private boolean checkpointed;
+    private boolean checkpointInFlight;
     private int clearing;
     private boolean ending;
 
@@ -27,20 +27,20 @@ final class TimedLease {
         TOO_LATE
     }
 
-    /** Creates a lease that expires at {@code endsAt} unless it is renewed. */
-    TimedLease(LeaseTable.Row row, long endsAt) {
+    /** Creates a lease that expires at {@code expiresAt} unless it is renewed. */
+    TimedLease(LeaseTable.Row row, long expiresAt) {
         this.id = row.id();
         this.ttlSeconds = row.ttlSeconds();
-        this.endsAt = endsAt;
-        this.noted = row.remainingSeconds() > 0;
+        this.expiresAt = expiresAt;
+        this.checkpointed = row.remainingSeconds() > 0;
     }
 
-    long endsAt() {
-        return endsAt;
+    long expiresAt() {
+        return expiresAt;
     }
 
-    boolean hasEnded(long now) {
-        return endsAt - now <= 0;
+    boolean hasExpired(long now) {
+        return expiresAt - now <= 0;
     }
 
     /**
@@ -48,7 +48,7 @@ final class TimedLease {
      * the clock earlier, because that renewal would be acknowledged after the lease's keys were deleted.
      */
     synchronized boolean end(long now) {
-        ending |= hasEnded(now);
+        ending |= hasExpired(now);
         return ending;
     }
 
@@ -57,11 +57,11 @@ final class TimedLease {
         if (end(now)) {
             return Renewal.TOO_LATE;
         }
-        if (noted || noting || clearing > 0) {
+        if (checkpointed || checkpointInFlight || clearing > 0) {
             clearing++;
             return Renewal.NOTE_IN_THE_WAY;
         }
-        endsAt = now + ttlSeconds * Pace.SECOND;
+        expiresAt = now + ttlSeconds * LeaseTiming.SECOND;
         return Renewal.DONE;
     }
 
@@ -71,30 +71,30 @@ final class TimedLease {
         if (!cleared || ending) {
             return false;
         }
-        endsAt = now + ttlSeconds * Pace.SECOND;
+        expiresAt = now + ttlSeconds * LeaseTiming.SECOND;
         return true;
     }
 
     /**
      * Begins a checkpoint. Returns the remaining TTL in seconds, rounded up, or 0 if no checkpoint should be proposed.
      */
-    synchronized long beginNote(long now) {
-        long left = Math.ceilDiv(endsAt - now, Pace.SECOND);
-        if (noting || clearing > 0 || left <= 0 || left >= ttlSeconds) {
+    synchronized long beginCheckpoint(long now) {
+        long left = Math.ceilDiv(expiresAt - now, LeaseTiming.SECOND);
+        if (checkpointInFlight || clearing > 0 || left <= 0 || left >= ttlSeconds) {
             return 0;
         }
-        noting = true;
+        checkpointInFlight = true;
         return left;
     }
 
     /** Ends a checkpoint. If {@code applied} is false, its outcome is unknown, so it is assumed to exist. */
-    synchronized void endNote(boolean applied) {
-        noting = false;
-        noted |= !applied;
+    synchronized void endCheckpoint(boolean applied) {
+        checkpointInFlight = false;
+        checkpointed |= !applied;
     }
 
     /** Records an applied checkpoint. */
-    synchronized void noted(long remainingSeconds) {
-        noted = remainingSeconds > 0;
+    synchronized void checkpointed(long remainingSeconds) {
+        checkpointed = remainingSeconds > 0;
     }
 }

@@ -85,8 +85,8 @@ public final class QuorumGuard {
      */
     public void mayPromote(List<Member> members, ConsensusStatus status, long id) {
         // Not every engine tracks the progress of followers.
-        boolean untold = status.matchIndex().isEmpty() && members.stream().anyMatch(member -> member.getID() == id);
-        if (id != ownId && !untold) {
+        boolean untracked = status.matchIndex().isEmpty() && members.stream().anyMatch(member -> member.getID() == id);
+        if (id != ownId && !untracked) {
             requireReady(status, id);
         }
         List<Member> voters = voters(members);

@@ -92,7 +92,7 @@ final class AppliedEvents implements ApplyListener {
 
     @Override
     public void memberChanged(MemberChange change) {
-        tellDirectory();
+        updatePeers();
         if (change.kind() == MemberChange.Kind.REMOVE && change.memberId() == ownId) {
             removal.happened();
         }
@@ -105,11 +105,11 @@ final class AppliedEvents implements ApplyListener {
         storage.compactor.storeReplaced();
         storage.hashes.storeReplaced();
         storage.hashCache.storeReplaced();
-        tellDirectory();
+        updatePeers();
     }
 
     /** Updates the transport's peers from the stored members, and detects this member's own removal. */
-    void tellDirectory() {
+    void updatePeers() {
         try (StoreView view = storage.store.openView()) {
             directory.update(ClusterTable.members(view.backend()));
             List<Long> removed = ClusterTable.removed(view.backend());

@@ -1,7 +1,7 @@
 package dev.quoin.core.node;
 
 import dev.quoin.api.host.Host;
-import dev.quoin.core.auth.identity.ArrivingTokens;
+import dev.quoin.core.auth.identity.PendingLogins;
 import dev.quoin.core.auth.identity.Authentication;
 import dev.quoin.core.auth.password.Passwords;
 import dev.quoin.core.auth.state.LiveRules;
@@ -18,7 +18,7 @@ final class AuthParts {
     final Tokens tokens;
     final Passwords passwords;
     final Authentication authentication;
-    final ArrivingTokens arriving;
+    final PendingLogins arriving;
 
     AuthParts(
             AuthOptions options,
@@ -26,7 +26,7 @@ final class AuthParts {
             Host host,
             ReplaceableBackend backend,
             Store store,
-            StateRules etcds,
+            StateRules stateRules,
             CloseStack parts) {
         try (StoreView view = store.openView()) {
             rules = new LiveRules(view.backend());
@@ -36,7 +36,7 @@ final class AuthParts {
         passwords = parts.add(new Passwords(host, host.secrets(), options.passwords()));
         authentication = new Authentication(rules, tokens);
         // Under etcd's rules, a token holds the index of the entry before its login, so it is valid one entry later.
-        arriving = parts.add(new ArrivingTokens(
-                authentication, () -> backend.appliedIndex() - (etcds.areEtcds() ? 1 : 0), host, timeout.toNanos()));
+        arriving = parts.add(new PendingLogins(
+                authentication, () -> backend.appliedIndex() - (stateRules.isEtcdCompatible() ? 1 : 0), host, timeout.toNanos()));
     }
 }

@@ -16,10 +16,10 @@ import dev.quoin.core.corruption.CorruptionCheck;
 import dev.quoin.core.lease.LeaseProposer;
 import dev.quoin.core.lease.LeaseWrites;
 import dev.quoin.core.membership.ChangeQueue;
-import dev.quoin.core.membership.LeaderMoves;
+import dev.quoin.core.membership.LeadershipTransfers;
 import dev.quoin.core.membership.Removal;
 import dev.quoin.core.peer.LeaderCalls;
-import dev.quoin.core.peer.Lives;
+import dev.quoin.core.peer.DirectoryIdGuard;
 import dev.quoin.core.peer.MembersRpc;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.peer.PeerHub;
@@ -32,7 +32,7 @@ import dev.quoin.core.record.Recorder;
 import dev.quoin.core.upkeep.AutoCompactor;
 import dev.quoin.core.upkeep.LogTrimmer;
 import dev.quoin.core.upkeep.Quota;
-import dev.quoin.core.upkeep.Upkeep;
+import dev.quoin.core.upkeep.PeriodicMaintenance;
 import dev.quoin.core.version.VersionGauge;
 import dev.quoin.core.version.VersionMonitor;
 import dev.quoin.protocol.error.EtcdError;
@@ -56,14 +56,14 @@ final class ConsensusParts {
     final Agent housekeeping;
     final LeaderCalls leaderCalls;
     final ChangeQueue changes;
-    final LeaderMoves moves;
+    final LeadershipTransfers moves;
     final Quota quota;
     final LogTrimmer trimmer;
-    final Upkeep upkeep;
+    final PeriodicMaintenance maintenance;
     final VersionMonitor versions;
     final CorruptionCheck corruption;
     final AutoCompactor autoCompactor;
-    final Lives lives;
+    final DirectoryIdGuard directoryIdGuard;
 
     ConsensusParts(
             NodeConfig config,
@@ -82,7 +82,7 @@ final class ConsensusParts {
         directory.hint(environment.known());
         ConfirmedReads confirmed = new ConfirmedReads(storage.store.backend().appliedIndex());
         events = new AppliedEvents(storage, pending, directory, removal, confirmed, ownId);
-        events.tellDirectory();
+        events.updatePeers();
         LeaseWrites leases = new LeaseWrites(storage.lessor, options.leases().minSeconds());
         recorder = new Recorder(host.clock());
         machine = new Applier(
@@ -128,7 +128,7 @@ final class ConsensusParts {
         MemberContext context = new MemberContext(ownId, housekeeping, host.clock(), storage.store, consensus);
         leaderCalls = new LeaderCalls(peers, context, timeout);
         changes = new ChangeQueue(context, timeout);
-        moves = new LeaderMoves(consensus, peers, ownId);
+        moves = new LeadershipTransfers(consensus, peers, ownId);
         AlarmRaiser alarms = new AlarmRaiser(storage.store, proposer);
         quota = new Quota(
                 storage.store,
@@ -137,7 +137,7 @@ final class ConsensusParts {
                 alarms,
                 ownId,
                 options.store().quotaBytes());
-        upkeep = new Upkeep(
+        maintenance = new PeriodicMaintenance(
                 context,
                 proposer,
                 reads,
@@ -150,18 +150,18 @@ final class ConsensusParts {
         versions = new VersionMonitor(context, peers, proposer, storage.rules, config.member(), gauge);
         corruption = new CorruptionCheck(context, peers, alarms, storage.hashes, options.corruption(), storage.rules);
         autoCompactor = new AutoCompactor(context, proposer, options.compaction());
-        lives = Lives.of(storage.store, config.member().life());
-        peers.guard(lives);
+        directoryIdGuard = DirectoryIdGuard.of(storage.store, config.member().directoryId());
+        peers.guard(directoryIdGuard);
         peers.whenRemoved(removal::happened);
-        MembersRpc.answer(peers, storage.store, storage.headers.message(0));
-        VersionRpc.answer(peers, storage.store, config.member().apiVersion());
-        storage.hashes.answer(peers);
+        MembersRpc.respond(peers, storage.store, storage.headers.message(0));
+        VersionRpc.respond(peers, storage.store, config.member().apiVersion());
+        storage.hashes.respond(peers);
     }
 
     void start() {
         consensus.start();
         trimmer.start();
-        upkeep.start();
+        maintenance.start();
         versions.start();
         corruption.start();
         autoCompactor.start();

@@ -46,7 +46,7 @@ public final class Node implements AutoCloseable {
             storage = new StorageParts(config, environment, parts);
             log = new ConsensusParts(config, environment, storage, engine, parts);
             services = new Services(config, environment, storage, log, parts);
-            NodeMeters.show(environment.host().meters(), config, storage, log);
+            NodeMeters.register(environment.host().meters(), config, storage, log);
         } catch (RuntimeException | Error e) {
             parts.close();
             throw e;
@@ -157,7 +157,7 @@ public final class Node implements AutoCloseable {
      * @param task runs on an agent; must not block
      */
     public void whenReady(Runnable task) {
-        log.upkeep.whenReady(task);
+        log.maintenance.whenReady(task);
     }
 
     /** Runs a task when this member learns that it was removed from the cluster. */
@@ -168,8 +168,8 @@ public final class Node implements AutoCloseable {
     /**
      * Runs a task when this member learns that its peers know it by another data directory ID and drop its messages.
      */
-    public void whenStranger(Runnable task) {
-        log.lives.whenStranger(task);
+    public void onDirectoryIdMismatch(Runnable task) {
+        log.directoryIdGuard.onDirectoryIdMismatch(task);
     }
 
     /**

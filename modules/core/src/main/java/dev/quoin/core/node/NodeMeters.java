@@ -27,7 +27,7 @@ final class NodeMeters {
         this.meters = meters;
     }
 
-    static void show(Meters meters, NodeConfig config, StorageParts storage, ConsensusParts log) {
+    static void register(Meters meters, NodeConfig config, StorageParts storage, ConsensusParts log) {
         NodeMeters shown = new NodeMeters(meters);
         shown.consensus(log);
         shown.member(config);
@@ -87,8 +87,8 @@ final class NodeMeters {
                 log.proposer::failed);
     }
 
-    private void status(ConsensusNode consensus, String name, String help, ToDoubleFunction<ConsensusStatus> figure) {
-        meters.gauge(name, help, () -> figure.applyAsDouble(consensus.status()));
+    private void status(ConsensusNode consensus, String name, String help, ToDoubleFunction<ConsensusStatus> metric) {
+        meters.gauge(name, help, () -> metric.applyAsDouble(consensus.status()));
     }
 
     private void member(NodeConfig config) {

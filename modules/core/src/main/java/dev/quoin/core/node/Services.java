@@ -9,7 +9,7 @@ import dev.quoin.core.concurrency.ElectionService;
 import dev.quoin.core.concurrency.LocalApi;
 import dev.quoin.core.concurrency.LockService;
 import dev.quoin.core.health.HealthPages;
-import dev.quoin.core.lease.LeaseAnswers;
+import dev.quoin.core.lease.LeaseQueries;
 import dev.quoin.core.membership.QuorumGuard;
 import dev.quoin.core.peer.EtcdPages;
 import dev.quoin.core.peer.PeerHub;
@@ -25,14 +25,14 @@ import dev.quoin.core.server.AuthService;
 import dev.quoin.core.server.Authorizer;
 import dev.quoin.core.server.CallObservers;
 import dev.quoin.core.server.ClusterService;
-import dev.quoin.core.server.Eligibility;
+import dev.quoin.core.server.CallAdmission;
 import dev.quoin.core.server.FullScanTimes;
 import dev.quoin.core.server.HashService;
 import dev.quoin.core.server.HealthService;
 import dev.quoin.core.server.KvService;
 import dev.quoin.core.server.LeaderStreams;
 import dev.quoin.core.server.LeaseService;
-import dev.quoin.core.server.LogIns;
+import dev.quoin.core.server.LoginHandler;
 import dev.quoin.core.server.MaintenanceService;
 import dev.quoin.core.server.MemberControl;
 import dev.quoin.core.server.PromotionService;
@@ -42,7 +42,7 @@ import dev.quoin.core.server.StatusService;
 import dev.quoin.core.server.TxnReads;
 import dev.quoin.core.server.WritePath;
 import dev.quoin.core.upkeep.Defragmenter;
-import dev.quoin.core.watch.HeldWatches;
+import dev.quoin.core.watch.WatchLister;
 import dev.quoin.protocol.method.EtcdMethods;
 
 /** The third stage of assembly: the client services and the HTTP endpoints. */
@@ -90,7 +90,7 @@ final class Services {
         CallObservers observers = new CallObservers(
                 environment.audit(), storage.auth.authentication, environment.tracing(), host.clock());
         methods = new ApiMethods(
-                new Eligibility(log.consensus, leaderStreams), authorizer, storage.auth.arriving, observers, meters);
+                new CallAdmission(log.consensus, leaderStreams), authorizer, storage.auth.arriving, observers, meters);
         keys();
         leases();
         users();
@@ -100,7 +100,7 @@ final class Services {
         new ReflectionService(methods).register();
         methods.streaming(
                 EtcdMethods.RECORDER_RECORD, new RecorderService(log.recorder, log.reads, storage.store)::open);
-        HeldWatches watches = new HeldWatches(storage.watches, storage.auth.authentication);
+        WatchLister watches = new WatchLister(storage.watches, storage.auth.authentication);
         methods.unary(EtcdMethods.WATCHERS_LIST, (call, caller, request) -> watches.list(call));
         Contenders contenders = new Contenders(new LocalApi(methods), log.housekeeping);
         new LockService(contenders).register(methods);
@@ -157,12 +157,12 @@ final class Services {
     }
 
     private void leases() {
-        LeaseAnswers answers = new LeaseAnswers(log.reads, log.renewals, storage.lessor, state, log.leaderCalls);
-        answers.register(environment.peers());
+        LeaseQueries replies = new LeaseQueries(log.reads, log.renewals, storage.lessor, state, log.leaderCalls);
+        replies.register(environment.peers());
         new LeaseService(
                         state,
                         writes,
-                        answers,
+                        replies,
                         storage.lessor,
                         environment.host().random("lease-id"))
                 .register(methods);
@@ -170,8 +170,8 @@ final class Services {
 
     private void users() {
         AuthParts auth = storage.auth;
-        LogIns logIns =
-                new LogIns(storage.store, log.reads, auth.authentication, auth.tokens, auth.passwords, log.proposer);
+        LoginHandler logIns =
+                new LoginHandler(storage.store, log.reads, auth.authentication, auth.tokens, auth.passwords, log.proposer);
         new AuthService(log.proposer, auth.passwords, logIns).register(methods);
     }
 
@@ -203,6 +203,6 @@ final class Services {
         new StatusService(state, log.consensus, config.member(), quota).register(methods);
         new HashService(state, hasher, storage.hashCache, times).register(methods);
         new MaintenanceService(state, readers, writes, times)
-                .register(methods, storage.compactor, defragmenter, log.upkeep, log.moves);
+                .register(methods, storage.compactor, defragmenter, log.maintenance, log.moves);
     }
 }

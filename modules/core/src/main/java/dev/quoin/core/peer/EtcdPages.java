@@ -43,35 +43,35 @@ public final class EtcdPages implements Pages {
     @Override
     public @Nullable PageHandler page(String path) {
         return switch (path) {
-            case "/leases" -> new Asking("lease-keep-alive", body -> body, EtcdPages::renewed);
-            case "/leases/internal" -> new Asking("lease-time-to-live", EtcdWrapped::in, EtcdPages::timeToLive);
+            case "/leases" -> new RpcEndpoint("lease-keep-alive", body -> body, EtcdPages::renewed);
+            case "/leases/internal" -> new RpcEndpoint("lease-time-to-live", EtcdWrapped::in, EtcdPages::timeToLive);
             default -> path.startsWith(PROMOTE) ? promotion(path.substring(PROMOTE.length())) : null;
         };
     }
 
     private PageHandler promotion(String id) {
-        return (request, answer) -> {
+        return (request, reply) -> {
             if (!request.method().equals("POST")) {
-                answer.accept(Page.onlyAllowed("POST"));
+                reply.accept(Page.onlyAllowed("POST"));
                 return;
             }
             try {
-                byte[] question = MemberPromoteRequest.newBuilder()
+                byte[] rpc = MemberPromoteRequest.newBuilder()
                         .setID(Long.parseUnsignedLong(id))
                         .build()
                         .toByteArray();
-                hub.askHere(
-                        "member-promote", question, answering(answer, verdict -> promoted(verdict, request, answer)));
+                hub.callLocally(
+                        "member-promote", rpc, replying(reply, verdict -> promoted(verdict, request, reply)));
             } catch (NumberFormatException e) {
-                answer.accept(Page.error(404, "member " + id + " not found in cluster"));
+                reply.accept(Page.error(404, "member " + id + " not found in cluster"));
             }
         };
     }
 
-    private @Nullable Page promoted(byte[] verdict, PageRequest request, Consumer<Page> answer) {
+    private @Nullable Page promoted(byte[] verdict, PageRequest request, Consumer<Page> reply) {
         return switch (new String(verdict, US_ASCII)) {
             case "" -> {
-                request.loop().execute(() -> members.serve(asGet(request), answer));
+                request.loop().execute(() -> members.serve(asGet(request), reply));
                 yield null;
             }
             case "MEMBER_NOT_FOUND" -> Page.error(404, "membership: ID not found");
@@ -86,15 +86,15 @@ public final class EtcdPages implements Pages {
         return new PageRequest("GET", "/members", Map.of(), request.headers(), request.loop());
     }
 
-    private static Page renewed(byte[] answer) throws InvalidProtocolBufferException {
-        return LeaseKeepAliveResponse.parseFrom(answer).getTTL() <= 0
+    private static Page renewed(byte[] reply) throws InvalidProtocolBufferException {
+        return LeaseKeepAliveResponse.parseFrom(reply).getTTL() <= 0
                 ? noLease()
-                : new Page(200, PROTOBUF, Map.of(), answer);
+                : new Page(200, PROTOBUF, Map.of(), reply);
     }
 
     /** Converts a time-to-live response. etcd exits if the response has no header; an empty one is enough. */
-    private static Page timeToLive(byte[] answer) throws InvalidProtocolBufferException {
-        LeaseTimeToLiveResponse found = LeaseTimeToLiveResponse.parseFrom(answer);
+    private static Page timeToLive(byte[] reply) throws InvalidProtocolBufferException {
+        LeaseTimeToLiveResponse found = LeaseTimeToLiveResponse.parseFrom(reply);
         byte[] withHeader = found.toBuilder()
                 .setHeader(ResponseHeader.getDefaultInstance())
                 .build()
@@ -108,15 +108,15 @@ public final class EtcdPages implements Pages {
 
     /** Extracts the RPC request from an HTTP body. */
     @FunctionalInterface
-    private interface Question {
+    private interface RequestDecoder {
         byte[] in(byte[] body) throws InvalidProtocolBufferException;
     }
 
     /** Converts an RPC response to an HTTP response. */
     @FunctionalInterface
-    private interface Answer {
+    private interface ResponseConverter {
         @Nullable
-        Page page(byte[] answer) throws InvalidProtocolBufferException;
+        Page page(byte[] reply) throws InvalidProtocolBufferException;
     }
 
     /**
@@ -124,36 +124,36 @@ public final class EtcdPages implements Pages {
      *
      * @param page converts the RPC response, or returns null if it sends the HTTP response itself
      */
-    private static Completion<byte[]> answering(Consumer<Page> answer, Answer page) {
+    private static Completion<byte[]> replying(Consumer<Page> reply, ResponseConverter page) {
         return new Completion<>() {
             @Override
             public void done(byte[] response) {
                 try {
                     Page made = page.page(response);
                     if (made != null) {
-                        answer.accept(made);
+                        reply.accept(made);
                     }
                 } catch (InvalidProtocolBufferException e) {
-                    answer.accept(Page.error(500, "error marshalling response"));
+                    reply.accept(Page.error(500, "error marshalling response"));
                 }
             }
 
             @Override
             public void failed(ClusterException cause) {
                 int status = cause.reason() == Reason.TIMEOUT ? 408 : 500;
-                answer.accept(Page.error(status, String.valueOf(cause.getMessage())));
+                reply.accept(Page.error(status, String.valueOf(cause.getMessage())));
             }
         };
     }
 
     /** An endpoint that delegates to a peer RPC handler. */
-    private final class Asking implements PageHandler {
-        private final String question;
-        private final Question request;
-        private final Answer page;
+    private final class RpcEndpoint implements PageHandler {
+        private final String rpc;
+        private final RequestDecoder request;
+        private final ResponseConverter page;
 
-        Asking(String question, Question request, Answer page) {
-            this.question = question;
+        RpcEndpoint(String rpc, RequestDecoder request, ResponseConverter page) {
+            this.rpc = rpc;
             this.request = request;
             this.page = page;
         }
@@ -164,15 +164,15 @@ public final class EtcdPages implements Pages {
         }
 
         @Override
-        public void serve(PageRequest asked, Consumer<Page> answer) {
-            if (!asked.method().equals("POST")) {
-                answer.accept(Page.onlyAllowed("POST"));
+        public void serve(PageRequest requested, Consumer<Page> reply) {
+            if (!requested.method().equals("POST")) {
+                reply.accept(Page.onlyAllowed("POST"));
                 return;
             }
             try {
-                hub.askHere(question, request.in(asked.body()), answering(answer, page));
+                hub.callLocally(rpc, request.in(requested.body()), replying(reply, page));
             } catch (InvalidProtocolBufferException e) {
-                answer.accept(Page.error(400, "error unmarshalling request"));
+                reply.accept(Page.error(400, "error unmarshalling request"));
             }
         }
     }

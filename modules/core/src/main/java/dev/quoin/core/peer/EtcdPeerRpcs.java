@@ -43,37 +43,37 @@ final class EtcdPeerRpcs {
 
     /** Converts etcd's HTTP response to Quoin's RPC response. */
     @FunctionalInterface
-    private interface Reading {
+    private interface ResponseDecoder {
         byte[] read(PeerResponse response) throws InvalidProtocolBufferException;
     }
 
-    static void ask(PeerTransport transport, URI peer, String method, byte[] request, Completion<byte[]> done) {
+    static void query(PeerTransport transport, URI peer, String method, byte[] request, Completion<byte[]> done) {
         try {
             switch (method) {
-                case "members" -> ask(transport, peer, PeerRequest.get("/members"), EtcdPeerRpcs::members, done);
+                case "members" -> query(transport, peer, PeerRequest.get("/members"), EtcdPeerRpcs::members, done);
                 case VersionRpc.METHOD ->
-                    ask(transport, peer, PeerRequest.get("/version"), page -> ok(page).body(), done);
+                    query(transport, peer, PeerRequest.get("/version"), page -> ok(page).body(), done);
                 case "lease-keep-alive" ->
-                    ask(
+                    query(
                             transport,
                             peer,
                             PeerRequest.post("/leases", PROTOBUF, request),
                             page -> lacksLease(page) ? noLease(request) : ok(page).body(),
                             done);
                 case "lease-time-to-live" ->
-                    ask(
+                    query(
                             transport,
                             peer,
                             PeerRequest.post("/leases/internal", PROTOBUF, EtcdWrapped.of(request)),
                             page -> lacksLease(page) ? noTime(request) : EtcdWrapped.in(ok(page).body()),
                             done);
                 case "member-promote" -> {
-                    MemberPromoteRequest asked = MemberPromoteRequest.parseFrom(request);
-                    String path = "/members/promote/" + Long.toUnsignedString(asked.getID());
-                    ask(
+                    MemberPromoteRequest requested = MemberPromoteRequest.parseFrom(request);
+                    String path = "/members/promote/" + Long.toUnsignedString(requested.getID());
+                    query(
                             transport,
                             peer,
-                            new PeerRequest("POST", path, JSON, new byte[0], ClientToken.in(asked)),
+                            new PeerRequest("POST", path, JSON, new byte[0], ClientToken.in(requested)),
                             EtcdPeerRpcs::promoted,
                             done);
                 }
@@ -82,7 +82,7 @@ final class EtcdPeerRpcs {
                     long revision = point.getLong();
                     long compacted = point.getLong();
                     byte[] body = ("{\"revision\":" + revision + "}").getBytes(US_ASCII);
-                    ask(
+                    query(
                             transport,
                             peer,
                             new PeerRequest("GET", "/members/hashkv", JSON, body, ""),
@@ -96,14 +96,14 @@ final class EtcdPeerRpcs {
         }
     }
 
-    private static void ask(
-            PeerTransport transport, URI peer, PeerRequest request, Reading reading, Completion<byte[]> done) {
+    private static void query(
+            PeerTransport transport, URI peer, PeerRequest request, ResponseDecoder reading, Completion<byte[]> done) {
         transport.request(peer, request, new Completion<>() {
             @Override
             public void done(PeerResponse response) {
-                byte[] answer;
+                byte[] reply;
                 try {
-                    answer = reading.read(response);
+                    reply = reading.read(response);
                 } catch (ClusterException e) {
                     done.failed(e);
                     return;
@@ -111,7 +111,7 @@ final class EtcdPeerRpcs {
                     done.failed(new ClusterException(Reason.IO, peer + " did not return a valid etcd response", e));
                     return;
                 }
-                done.done(answer);
+                done.done(reply);
             }
 
             @Override
@@ -188,14 +188,14 @@ final class EtcdPeerRpcs {
         if (response.status() == BAD_REQUEST) {
             return hash(text(response).contains("has been compacted") ? GONE : PENDING, 0);
         }
-        JsonObject said = JsonParser.parseString(text(ok(response))).getAsJsonObject();
-        long there = number(said, "compact_revision");
-        boolean same = there == compacted || there <= 0 && compacted <= 0;
-        return same ? hash(KNOWN, (int) number(said, "hash")) : hash(GONE, 0);
+        JsonObject reported = JsonParser.parseString(text(ok(response))).getAsJsonObject();
+        long existing = number(reported, "compact_revision");
+        boolean same = existing == compacted || existing <= 0 && compacted <= 0;
+        return same ? hash(KNOWN, (int) number(reported, "hash")) : hash(GONE, 0);
     }
 
-    private static long number(JsonObject said, String name) {
-        JsonElement number = said.get(name);
+    private static long number(JsonObject reported, String name) {
+        JsonElement number = reported.get(name);
         return number == null ? 0 : number.getAsLong();
     }
 

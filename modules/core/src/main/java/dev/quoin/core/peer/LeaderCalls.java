@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Sends RPCs to the current leader, and retries during leader changes until the timeout. Thread-safe; never blocks. */
 public final class LeaderCalls {
-    private static final int MOST_OPEN = 8192;
+    private static final int MAX_PENDING = 8192;
     private static final long RETRY = 100_000_000L;
 
     private final PeerTransport peers;
@@ -45,9 +45,9 @@ public final class LeaderCalls {
     }
 
     /** Sends an RPC. Fails with {@link Reason#LEADER_CHANGED} if this member becomes the leader in the meantime. */
-    public void ask(String method, byte[] request, Completion<byte[]> done) {
-        Asking asking = new Asking(method, request, done, clock.nanoTime() + timeoutNanos);
-        if (open.incrementAndGet() > MOST_OPEN || !agent.offer(asking)) {
+    public void query(String method, byte[] request, Completion<byte[]> done) {
+        PendingRpc pendingRpc = new PendingRpc(method, request, done, clock.nanoTime() + timeoutNanos);
+        if (open.incrementAndGet() > MAX_PENDING || !agent.offer(pendingRpc)) {
             open.decrementAndGet();
             done.failed(new ClusterException(Reason.OVERLOADED, "too many RPCs to the leader are pending"));
         }
@@ -64,14 +64,14 @@ public final class LeaderCalls {
         }
     }
 
-    private final class Asking implements Runnable, Completion<byte[]> {
+    private final class PendingRpc implements Runnable, Completion<byte[]> {
         private final String method;
         private final byte[] request;
         private final Completion<byte[]> done;
         private final long deadline;
         private int attempts;
 
-        Asking(String method, byte[] request, Completion<byte[]> done, long deadline) {
+        PendingRpc(String method, byte[] request, Completion<byte[]> done, long deadline) {
             this.method = method;
             this.request = request;
             this.done = done;
@@ -93,9 +93,9 @@ public final class LeaderCalls {
         }
 
         @Override
-        public void done(byte[] answer) {
+        public void done(byte[] reply) {
             open.decrementAndGet();
-            done.done(answer);
+            done.done(reply);
         }
 
         private void end(ClusterException cause) {

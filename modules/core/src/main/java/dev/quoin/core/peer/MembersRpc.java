@@ -21,10 +21,10 @@ public final class MembersRpc {
     private MembersRpc() {}
 
     /** Registers the handler. It responds from the local state, which may be stale. */
-    public static void answer(PeerHub hub, Store store, ResponseHeader header) {
-        hub.answer(METHOD, (request, answer) -> {
+    public static void respond(PeerHub hub, Store store, ResponseHeader header) {
+        hub.respond(METHOD, (request, respond) -> {
             try (StoreView view = store.openView()) {
-                answer.done(MemberListResponse.newBuilder()
+                respond.done(MemberListResponse.newBuilder()
                         .setHeader(header)
                         .addAllMembers(ClusterTable.members(view.backend()))
                         .build()
@@ -34,13 +34,13 @@ public final class MembersRpc {
     }
 
     /** Queries the Quoin or etcd member at a URL. */
-    public static CompletableFuture<KnownCluster> ask(PeerTransport transport, URI peer) {
+    public static CompletableFuture<KnownCluster> query(PeerTransport transport, URI peer) {
         CompletableFuture<KnownCluster> result = new CompletableFuture<>();
-        new EitherLanguage().ask(transport, peer, METHOD, new byte[0], new Completion<>() {
+        new FallbackPeerRpcClient().query(transport, peer, METHOD, new byte[0], new Completion<>() {
             @Override
-            public void done(byte[] answer) {
+            public void done(byte[] respond) {
                 try {
-                    MemberListResponse list = MemberListResponse.parseFrom(answer);
+                    MemberListResponse list = MemberListResponse.parseFrom(respond);
                     result.complete(new KnownCluster(
                             list.getHeader().getClusterId(),
                             list.getMembersList().stream().map(KnownMember::of).toList()));

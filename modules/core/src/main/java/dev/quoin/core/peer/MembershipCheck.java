@@ -68,7 +68,7 @@ public final class MembershipCheck {
         for (Member member : members) {
             if (member.getID() != self.memberId()) {
                 for (URI url : PeerDirectory.urls(member)) {
-                    queries.add(new Query(member, url, MembersRpc.ask(transport, url)));
+                    queries.add(new Query(member, url, MembersRpc.query(transport, url)));
                 }
             }
         }

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerHub implements PeerTransport {
     private final PeerTransport transport;
-    private final Map<String, Question> questions = new ConcurrentHashMap<>();
-    private final EarlyMembers early = new EarlyMembers();
-    private final EitherLanguage etcds = new EitherLanguage();
-    private volatile Lives lives = Lives.NONE;
+    private final Map<String, RpcHandler> handlers = new ConcurrentHashMap<>();
+    private final LegacyMembers early = new LegacyMembers();
+    private final FallbackPeerRpcClient rpcClient = new FallbackPeerRpcClient();
+    private volatile DirectoryIdGuard directoryIdGuard = DirectoryIdGuard.NONE;
     private volatile Runnable removed = () -> {};
 
     /** Wraps a transport that has not been started. */
@@ -36,33 +36,33 @@ public final class PeerHub implements PeerTransport {
 
     /** Handles one peer RPC. Called by the transport's threads; must not block. */
     @FunctionalInterface
-    public interface Question {
+    public interface RpcHandler {
         /** Responds exactly once, now or later. */
-        void asked(byte[] request, Completion<byte[]> answer);
+        void handle(byte[] request, Completion<byte[]> respond);
     }
 
     /** Registers the handler of an RPC. */
-    public void answer(String method, Question question) {
-        questions.put(method, question);
+    public void respond(String method, RpcHandler handler) {
+        handlers.put(method, handler);
     }
 
     /** Calls the local handler of an RPC. */
-    void askHere(String method, byte[] request, Completion<byte[]> answer) {
-        Question question = questions.get(method);
-        if (question == null) {
-            answer.failed(new ClusterException(Reason.STOPPED, "the member is starting"));
+    void callLocally(String method, byte[] request, Completion<byte[]> respond) {
+        RpcHandler handler = handlers.get(method);
+        if (handler == null) {
+            respond.failed(new ClusterException(Reason.STOPPED, "the member is starting"));
             return;
         }
         try {
-            question.asked(request, answer);
+            handler.handle(request, respond);
         } catch (RuntimeException e) {
-            answer.failed(new ClusterException(Reason.REJECTED, method + ": " + e.getMessage(), e));
+            respond.failed(new ClusterException(Reason.REJECTED, method + ": " + e.getMessage(), e));
         }
     }
 
     /** Enables directory ID checks: outgoing messages carry the IDs, and incoming ones with wrong IDs are dropped. */
-    public void guard(Lives known) {
-        lives = known;
+    public void guard(DirectoryIdGuard known) {
+        directoryIdGuard = known;
     }
 
     /** Sets the task to run when a peer reports that this member was removed from the cluster. */
@@ -88,10 +88,10 @@ public final class PeerHub implements PeerTransport {
     @Override
     public boolean send(long memberId, Lane lane, List<byte[]> message) {
         if (early.includes(memberId)) {
-            return transport.send(memberId, lane, EarlyMembers.toSend(message));
+            return transport.send(memberId, lane, LegacyMembers.toSend(message));
         }
         List<byte[]> parts = new ArrayList<>(message.size() + 1);
-        parts.add(lives.stamp(memberId));
+        parts.add(directoryIdGuard.stamp(memberId));
         parts.addAll(message);
         return transport.send(memberId, lane, parts);
     }
@@ -116,7 +116,7 @@ public final class PeerHub implements PeerTransport {
 
     @Override
     public void sendSnapshot(long memberId, byte[] message, ReadableByteChannel source, Completion<Void> done) {
-        byte[] sent = early.includes(memberId) ? message : lives.stamped(memberId, message);
+        byte[] sent = early.includes(memberId) ? message : directoryIdGuard.stamped(memberId, message);
         transport.sendSnapshot(memberId, sent, source, done);
     }
 
@@ -133,7 +133,7 @@ public final class PeerHub implements PeerTransport {
     /** Sends an RPC, using etcd's protocol if the peer runs etcd. */
     @Override
     public void call(URI peer, String method, byte[] request, Completion<byte[]> done) {
-        etcds.ask(transport, peer, method, request, done);
+        rpcClient.query(transport, peer, method, request, done);
     }
 
     @Override
@@ -155,12 +155,12 @@ public final class PeerHub implements PeerTransport {
 
         @Override
         public void received(long from, byte[] message) {
-            if (EarlyMembers.isEarly(from, message)) {
-                if (lives.admitsWithoutLife(from)) {
+            if (LegacyMembers.isEarly(from, message)) {
+                if (directoryIdGuard.admitsWithoutDirectoryId(from)) {
                     engine.received(from, early.received(from, message));
                 }
-            } else if (lives.admits(from, message)) {
-                engine.received(from, Lives.behindStamp(message));
+            } else if (directoryIdGuard.admits(from, message)) {
+                engine.received(from, DirectoryIdGuard.afterStamp(message));
             }
         }
 
@@ -175,10 +175,10 @@ public final class PeerHub implements PeerTransport {
 
         /** Returns the engine's part of a snapshot message, or null if the message is rejected. */
         private byte @Nullable [] admitted(long from, byte[] message) {
-            if (EarlyMembers.isEarly(from, message)) {
-                return lives.admitsWithoutLife(from) ? early.received(from, message) : null;
+            if (LegacyMembers.isEarly(from, message)) {
+                return directoryIdGuard.admitsWithoutDirectoryId(from) ? early.received(from, message) : null;
             }
-            return lives.admits(from, message) ? Lives.withoutStamp(message) : null;
+            return directoryIdGuard.admits(from, message) ? DirectoryIdGuard.withoutStamp(message) : null;
         }
 
         @Override
@@ -209,11 +209,11 @@ public final class PeerHub implements PeerTransport {
         }
 
         @Override
-        public void called(String method, byte[] request, Completion<byte[]> answer) {
-            if (questions.containsKey(method)) {
-                askHere(method, request, answer);
+        public void called(String method, byte[] request, Completion<byte[]> respond) {
+            if (handlers.containsKey(method)) {
+                callLocally(method, request, respond);
             } else {
-                engine.called(method, request, answer);
+                engine.called(method, request, respond);
             }
         }
     }

@@ -20,25 +20,25 @@ public final class VersionRpc {
     private VersionRpc() {}
 
     /** Registers the handler, which responds from the local state. */
-    public static void answer(PeerHub hub, Store store, String apiVersion) {
-        hub.answer(METHOD, (request, answer) -> {
+    public static void respond(PeerHub hub, Store store, String apiVersion) {
+        hub.respond(METHOD, (request, respond) -> {
             try (StoreView view = store.openView()) {
-                answer.done(MemberVersion.own(view.backend(), apiVersion).json().getBytes(UTF_8));
+                respond.done(MemberVersion.own(view.backend(), apiVersion).json().getBytes(UTF_8));
             }
         });
     }
 
     /** Queries the Quoin or etcd member at a URL. Fails for an early Quoin version that lacks this RPC. */
-    public static CompletableFuture<MemberVersion> ask(PeerTransport transport, URI peer) {
+    public static CompletableFuture<MemberVersion> query(PeerTransport transport, URI peer) {
         CompletableFuture<MemberVersion> result = new CompletableFuture<>();
-        new EitherLanguage().ask(transport, peer, METHOD, new byte[0], new Completion<>() {
+        new FallbackPeerRpcClient().query(transport, peer, METHOD, new byte[0], new Completion<>() {
             @Override
-            public void done(byte[] answer) {
-                MemberVersion said = MemberVersion.read(answer);
-                if (said == null) {
+            public void done(byte[] respond) {
+                MemberVersion reported = MemberVersion.read(respond);
+                if (reported == null) {
                     failed(new ClusterException(Reason.IO, peer + " did not report its version"));
                 } else {
-                    result.complete(said);
+                    result.complete(reported);
                 }
             }
 

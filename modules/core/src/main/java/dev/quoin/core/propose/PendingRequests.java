@@ -21,7 +21,7 @@ public final class PendingRequests {
      * The number of expiry passes between full scans. A full scan finds a request whose thread was paused between
      * taking its sequence number and filling its slot.
      */
-    private static final int FULL_LOOK = 64;
+    private static final int FULL_SCAN_INTERVAL = 64;
 
     private final AtomicReferenceArray<@Nullable Pending> ring;
     private final long mask;
@@ -34,7 +34,7 @@ public final class PendingRequests {
     private long settled;
 
     private long issuedBefore;
-    private long looks;
+    private long passes;
     private long leaderTerm;
     private long lastBefore;
 
@@ -82,7 +82,7 @@ public final class PendingRequests {
     long add(Waiter waiter, long deadlineNanos, long cost) {
         for (int i = 0; i < TRIES; i++) {
             long id = prefix | (sequence.incrementAndGet() & COUNT);
-            if (ring.compareAndSet(place(id), null, new Pending(id, waiter, deadlineNanos, cost))) {
+            if (ring.compareAndSet(slot(id), null, new Pending(id, waiter, deadlineNanos, cost))) {
                 return id;
             }
         }
@@ -96,9 +96,9 @@ public final class PendingRequests {
 
     @Nullable
     Waiter remove(long id, boolean applied) {
-        int place = place(id);
-        Pending found = ring.get(place);
-        if (found == null || found.id != id || !ring.compareAndSet(place, found, null)) {
+        int slot = slot(id);
+        Pending found = ring.get(slot);
+        if (found == null || found.id != id || !ring.compareAndSet(slot, found, null)) {
             return null;
         }
         listener.removed(found.cost, applied);
@@ -116,7 +116,7 @@ public final class PendingRequests {
 
     /** Returns true if a request is still pending. */
     boolean isPending(long id) {
-        Pending found = ring.get(place(id));
+        Pending found = ring.get(slot(id));
         return found != null && found.id == id;
     }
 
@@ -126,9 +126,9 @@ public final class PendingRequests {
      * @return the new ID, or 0 if the request is no longer pending
      */
     long renew(long id) {
-        int place = place(id);
-        Pending found = ring.get(place);
-        if (found == null || found.id != id || !ring.compareAndSet(place, found, null)) {
+        int slot = slot(id);
+        Pending found = ring.get(slot);
+        if (found == null || found.id != id || !ring.compareAndSet(slot, found, null)) {
             return 0;
         }
         long renewed = add(found.waiter, found.deadlineNanos, found.cost);
@@ -146,18 +146,18 @@ public final class PendingRequests {
     public void expire(long nowNanos) {
         listener.tick(nowNanos);
         long issued = sequence.get();
-        boolean all = ++looks % FULL_LOOK == 0 || issued - settled >= ring.length();
+        boolean all = ++passes % FULL_SCAN_INTERVAL == 0 || issued - settled >= ring.length();
         long from = all ? issued - mask : settled + 1;
         long oldest = issued + 1;
         for (long count = from; count <= issued; count++) {
-            int place = place(count);
-            Pending found = ring.get(place);
+            int slot = slot(count);
+            Pending found = ring.get(slot);
             if (found == null) {
                 continue;
             }
             if (nowNanos - found.deadlineNanos <= 0) {
                 oldest = Math.min(oldest, issued - ((issued - found.id) & COUNT));
-            } else if (ring.compareAndSet(place, found, null)) {
+            } else if (ring.compareAndSet(slot, found, null)) {
                 fail(found, EtcdError.TIMEOUT);
             }
         }
@@ -211,7 +211,7 @@ public final class PendingRequests {
         listener.removed(removed.cost, false);
     }
 
-    private int place(long id) {
+    private int slot(long id) {
         return (int) (id & mask);
     }
 

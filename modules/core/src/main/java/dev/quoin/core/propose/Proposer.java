@@ -29,7 +29,7 @@ public final class Proposer {
     private final int maxRequestBytes;
     private final boolean urgentRevokes;
     private final @Nullable Tracing tracing;
-    private final Leaderless leaderless;
+    private final LeaderlessQueue leaderless;
     private final InFlightLimit inFlight;
     private final WaitingRequests waiting;
     private final LongAdder failed = new LongAdder();
@@ -59,7 +59,7 @@ public final class Proposer {
         this.clock = clock;
         this.timeoutNanos = timeoutNanos;
         this.maxRequestBytes = maxRequestBytes;
-        this.leaderless = new Leaderless(pending::isPending, heapBytes);
+        this.leaderless = new LeaderlessQueue(pending::isPending, heapBytes);
         this.inFlight = new InFlightLimit(heapBytes / 2, timeoutNanos, clock.nanoTime());
         this.waiting = new WaitingRequests(heapBytes);
         pending.listen(new Progress());
@@ -159,7 +159,7 @@ public final class Proposer {
                 : reason -> refuse(id, ConsensusErrors.of(reason));
         byte[] mark = caller.mark();
         if (mark != null && tracing != null) {
-            listener = new MarkedOffer(listener, tracing, clock, mark);
+            listener = new TracedProposal(listener, tracing, clock, mark);
         }
         if (!consensus.propose(command, priority, listener)) {
             refuse(id, EtcdError.REQUEST_TOO_MANY_REQUESTS);
@@ -186,7 +186,7 @@ public final class Proposer {
      */
     public void leaderFound() {
         Envelope envelope = new Envelope();
-        for (Leaderless.Command command : leaderless.takeAll()) {
+        for (LeaderlessQueue.Command command : leaderless.takeAll()) {
             long id = pending.renew(command.id());
             if (id != 0) {
                 envelope.read(command.encoded());

@@ -8,7 +8,7 @@ import dev.quoin.api.host.Meters;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.transport.Call;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class LinearizableReads implements AutoCloseable {
     private final Meters.Counter slow;
     private List<WaitingRead> waiting = new ArrayList<>();
     /** The reads of the current round. */
-    private List<WaitingRead> asking = List.of();
+    private List<WaitingRead> currentRound = List.of();
 
     private boolean roundUnderWay;
     private boolean expiring;
@@ -87,7 +87,7 @@ public final class LinearizableReads implements AutoCloseable {
      * @param call the call, on whose event loop both the caller and the read run
      */
     public void begin(Call call, Runnable read) {
-        begin(call.loop(), Priority.NORMAL, guarded(call, read), error -> Answers.fail(call, error));
+        begin(call.loop(), Priority.NORMAL, guarded(call, read), error -> CallResponses.fail(call, error));
     }
 
     private static Runnable guarded(Call call, Runnable read) {
@@ -99,7 +99,7 @@ public final class LinearizableReads implements AutoCloseable {
             try {
                 read.run();
             } catch (RuntimeException e) {
-                Answers.fail(call, e);
+                CallResponses.fail(call, e);
             }
         };
     }
@@ -137,8 +137,8 @@ public final class LinearizableReads implements AutoCloseable {
 
     private boolean add(WaitingRead one, Priority priority) {
         synchronized (this) {
-            int most = priority == Priority.URGENT ? MAX_WAITING_URGENT : MAX_WAITING;
-            if (waiting.size() + confirmed.size() >= most) {
+            int max = priority == Priority.URGENT ? MAX_WAITING_URGENT : MAX_WAITING;
+            if (waiting.size() + confirmed.size() >= max) {
                 return false;
             }
             waiting.add(one);
@@ -164,7 +164,7 @@ public final class LinearizableReads implements AutoCloseable {
             consensus.readIndex(new Completion<>() {
                 @Override
                 public void done(Long index) {
-                    confirmed.add(index, takeAsking());
+                    confirmed.add(index, takeCurrentRound());
                     if (oneIsDone.getAndSet(true)) {
                         round();
                     }
@@ -172,7 +172,7 @@ public final class LinearizableReads implements AutoCloseable {
 
                 @Override
                 public void failed(ClusterException cause) {
-                    retry(takeAsking(), cause);
+                    retry(takeCurrentRound(), cause);
                 }
             });
             if (!oneIsDone.getAndSet(true)) {
@@ -182,15 +182,15 @@ public final class LinearizableReads implements AutoCloseable {
     }
 
     private synchronized boolean beginRound() {
-        asking = waiting;
+        currentRound = waiting;
         waiting = new ArrayList<>();
-        roundUnderWay = !asking.isEmpty();
+        roundUnderWay = !currentRound.isEmpty();
         return roundUnderWay;
     }
 
-    private synchronized List<WaitingRead> takeAsking() {
-        List<WaitingRead> taken = asking;
-        asking = List.of();
+    private synchronized List<WaitingRead> takeCurrentRound() {
+        List<WaitingRead> taken = currentRound;
+        currentRound = List.of();
         return taken;
     }
 
@@ -201,7 +201,7 @@ public final class LinearizableReads implements AutoCloseable {
         long now = host.clock().nanoTime();
         List<WaitingRead> late = new ArrayList<>();
         synchronized (this) {
-            asking = WaitingRead.withoutLate(asking, now, late);
+            currentRound = WaitingRead.withoutLate(currentRound, now, late);
             waiting = WaitingRead.withoutLate(waiting, now, late);
             confirmed.expire(now, late);
             expiring = roundUnderWay || confirmed.size() > 0;
@@ -219,17 +219,17 @@ public final class LinearizableReads implements AutoCloseable {
         failed.increment();
         long now = host.clock().nanoTime();
         boolean stopped = cause.reason() == ClusterException.Reason.STOPPED;
-        List<WaitingRead> patient = new ArrayList<>();
+        List<WaitingRead> unexpired = new ArrayList<>();
         for (WaitingRead one : unserved) {
             if (stopped || now - one.deadline() > 0) {
                 one.refuse(stopped ? EtcdError.STOPPED : EtcdError.TIMEOUT);
             } else {
-                patient.add(one);
+                unexpired.add(one);
             }
         }
         synchronized (this) {
-            patient.addAll(waiting);
-            waiting = patient;
+            unexpired.addAll(waiting);
+            waiting = unexpired;
         }
         agent.schedule(RETRY, this::round);
     }

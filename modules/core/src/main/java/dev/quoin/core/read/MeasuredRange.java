@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Streams a range response whose size is known but which is not in memory. It sends the buffered part, and then reads
  * the rest again from the same view as the client consumes it. Used by one thread at a time. Closes the view.
  */
-final class MeasuredRange implements PacedStream.Pieces {
+final class MeasuredRange implements PacedStream.ChunkSource {
     /** Leaves slack at the end of a chunk, so that the last record rarely needs another one. */
-    private static final int PIECE_BYTES = ResponseChunks.LARGEST - (8 << 10);
+    private static final int CHUNK_BYTES = ResponseChunks.LARGEST - (8 << 10);
 
     private final Call call;
     private final RangeQuery query;
@@ -63,7 +63,7 @@ final class MeasuredRange implements PacedStream.Pieces {
         if (left > 0 && call.isReady()) {
             try (KeyScan scan = read.scanFrom(from)) {
                 while (left > 0 && call.isReady()) {
-                    sendPiece(scan);
+                    sendChunk(scan);
                 }
             }
         }
@@ -76,18 +76,18 @@ final class MeasuredRange implements PacedStream.Pieces {
         return true;
     }
 
-    private void sendPiece(KeyScan scan) {
-        ResponseChunks piece = new ResponseChunks(call::allocate, (int) Math.min(left, ResponseChunks.LARGEST));
+    private void sendChunk(KeyScan scan) {
+        ResponseChunks chunk = new ResponseChunks(call::allocate, (int) Math.min(left, ResponseChunks.LARGEST));
         scan.nextRecords(record -> {
             query.append(
-                    piece, RangeResponse.KVS_FIELD_NUMBER, record, query.keysOnly() ? fields.read(record) : fields);
-            return piece.size() < PIECE_BYTES && piece.size() < left;
+                    chunk, RangeResponse.KVS_FIELD_NUMBER, record, query.keysOnly() ? fields.read(record) : fields);
+            return chunk.size() < CHUNK_BYTES && chunk.size() < left;
         });
-        left -= piece.size();
+        left -= chunk.size();
         if (left > 0) {
             from = Keys.after(KvRecord.keyOf(scan.record()));
         }
-        call.send(piece.finish());
+        call.send(chunk.finish());
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.quoin.core.read;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,10 +19,10 @@ public final class PacedStream implements CallListener, Runnable {
     private final Readers readers;
     private final @Nullable Opener opener;
     private final AtomicBoolean scheduled = new AtomicBoolean();
-    private volatile @Nullable Pieces pieces;
+    private volatile @Nullable ChunkSource chunks;
 
     /** Produces the chunks of a response. Used by one thread at a time. */
-    public interface Pieces extends AutoCloseable {
+    public interface ChunkSource extends AutoCloseable {
         /**
          * Sends some chunks. Called repeatedly as the client consumes them.
          *
@@ -43,7 +43,7 @@ public final class PacedStream implements CallListener, Runnable {
          *
          * @param begin receives the response, immediately or later on the same loop
          */
-        void open(Call call, ByteBuffer request, Consumer<Pieces> begin);
+        void open(Call call, ByteBuffer request, Consumer<ChunkSource> begin);
     }
 
     /** Waits for the one request. */
@@ -69,26 +69,26 @@ public final class PacedStream implements CallListener, Runnable {
         try {
             opener.open(call, message, this::begin);
         } catch (RuntimeException e) {
-            Answers.fail(call, e);
+            CallResponses.fail(call, e);
         }
     }
 
-    void begin(Pieces begun) {
-        pieces = begun;
+    void begin(ChunkSource begun) {
+        chunks = begun;
         schedule();
     }
 
     private void schedule() {
-        if (pieces != null && scheduled.compareAndSet(false, true) && !readers.offer(this)) {
+        if (chunks != null && scheduled.compareAndSet(false, true) && !readers.offer(this)) {
             // No other thread can run this stream now or later, because the scheduled flag stays set.
-            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
             end();
         }
     }
 
     @Override
     public void run() {
-        boolean over = sendPieces();
+        boolean over = sendChunks();
         // Another thread may take over only from here on. The check below catches readiness that arrived meanwhile.
         scheduled.set(false);
         if (!over && (call.isReady() || call.isCancelled())) {
@@ -97,8 +97,8 @@ public final class PacedStream implements CallListener, Runnable {
     }
 
     /** Sends chunks, and returns true if none remain. */
-    private boolean sendPieces() {
-        Pieces rest = pieces;
+    private boolean sendChunks() {
+        ChunkSource rest = chunks;
         if (rest == null) {
             return true;
         }
@@ -110,15 +110,15 @@ public final class PacedStream implements CallListener, Runnable {
                 call.close(StatusCode.OK, "");
             }
         } catch (RuntimeException e) {
-            Answers.fail(call, e);
+            CallResponses.fail(call, e);
         }
         end();
         return true;
     }
 
     private void end() {
-        Pieces ended = pieces;
-        pieces = null;
+        ChunkSource ended = chunks;
+        chunks = null;
         if (ended != null) {
             ended.close();
         }

@@ -2,7 +2,7 @@ package dev.quoin.core.read;
 
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.HeapBudget;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.answer.ResponseHeaders;
@@ -78,7 +78,7 @@ public final class RangeServer {
         Slices slices = new Slices(call, query, view, read, begun);
         if (!readers.offer(slices)) {
             slices.close();
-            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
     }
 
@@ -142,7 +142,7 @@ public final class RangeServer {
                         finish(call, query, read, begun);
                         break;
                     }
-                    read.requireAnswerable();
+                    read.requireWithinMessageLimit();
                     if (readers.othersWait() && readers.offer(this)) {
                         return;
                     }
@@ -153,20 +153,20 @@ public final class RangeServer {
                 }
             } catch (RuntimeException e) {
                 times.failed(begun);
-                Answers.fail(call, e);
+                CallResponses.fail(call, e);
             }
             close();
         }
 
         private void sendMeasured() {
-            read.requireAnswerable();
-            MeasuredRange pieces = new MeasuredRange(call, query, view, read);
+            read.requireWithinMessageLimit();
+            MeasuredRange chunks = new MeasuredRange(call, query, view, read);
             PacedStream stream = new PacedStream(call, readers);
-            if (!call.sendInPieces(pieces.size(), stream)) {
+            if (!call.sendInPieces(chunks.size(), stream)) {
                 throw new RequestException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
             }
-            times.ended(query, begun, pieces.size());
-            stream.begin(pieces);
+            times.ended(query, begun, chunks.size());
+            stream.begin(chunks);
         }
 
         void close() {

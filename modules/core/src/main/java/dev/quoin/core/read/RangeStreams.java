@@ -3,7 +3,7 @@ package dev.quoin.core.read;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StreamHandler;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.HeapBudget;
 import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.kv.RangeQuery;
@@ -40,15 +40,15 @@ public final class RangeStreams implements StreamHandler {
         return new PacedStream(call, readers, this::begin);
     }
 
-    private void begin(Call call, ByteBuffer request, Consumer<PacedStream.Pieces> begin) {
+    private void begin(Call call, ByteBuffer request, Consumer<PacedStream.ChunkSource> begin) {
         RangeQuery query = RangeQuery.parse(request);
         checkStreamable(query);
         Runnable read = () -> {
             rules.requireRead(call, query.range());
             begin.accept(
                     query.isInKeyOrder()
-                            ? new RangePieces(store, query, headers, call)
-                            : new SortedPiece(store, query, headers, call, heap));
+                            ? new RangeChunks(store, query, headers, call)
+                            : new SortedRangeChunk(store, query, headers, call, heap));
         };
         if (query.serializable()) {
             read.run();
@@ -59,10 +59,10 @@ public final class RangeStreams implements StreamHandler {
 
     private static void checkStreamable(RangeQuery query) {
         if (!query.isInStreamOrder()) {
-            throw Answers.unimplemented("RangeStream does not support custom sort orders");
+            throw CallResponses.unimplemented("RangeStream does not support custom sort orders");
         }
         if (!query.bounds().isEverything()) {
-            throw Answers.unimplemented("RangeStream does not support revision filters");
+            throw CallResponses.unimplemented("RangeStream does not support revision filters");
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The active recordings on this member. If there are none, a request costs only a check of an empty list. */
 public final class Recorder {
-    private static final int MOST = 4;
+    private static final int MAX_RECORDINGS = 4;
 
     private final Clock clock;
     private final List<Recording> running = new CopyOnWriteArrayList<>();
@@ -29,15 +29,15 @@ public final class Recorder {
      * @param command the command from the log, which must not be modified afterwards
      * @param revision the store's revision after the request
      */
-    public void carriedOut(long index, int operation, byte[] command, long revision, Outcome outcome) {
-        if (isTold(operation)) {
+    public void applied(long index, int operation, byte[] command, long revision, Outcome outcome) {
+        if (isRecorded(operation)) {
             boolean isTxn = operation == InternalRaftRequest.TXN_FIELD_NUMBER;
             AppliedRequest applied = AppliedRequest.of(index, clock.wallMillis(), revision, command, outcome, isTxn);
             running.forEach(recording -> recording.add(applied));
         }
     }
 
-    private static boolean isTold(int operation) {
+    private static boolean isRecorded(int operation) {
         return switch (operation) {
             case InternalRaftRequest.PUT_FIELD_NUMBER,
                     InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER,
@@ -56,7 +56,7 @@ public final class Recorder {
 
     /** Activates a recording. Returns false if too many are active. */
     synchronized boolean begin(Recording recording) {
-        return running.size() < MOST && running.add(recording);
+        return running.size() < MAX_RECORDINGS && running.add(recording);
     }
 
     void end(Recording recording) {

@@ -4,7 +4,7 @@ import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.store.Store;
@@ -43,7 +43,7 @@ public final class RecorderService {
             try {
                 Decoding.parse(() -> RecordRequest.parseFrom(message));
             } catch (RuntimeException e) {
-                Answers.fail(call, e);
+                CallResponses.fail(call, e);
                 return;
             }
             if (!recorder.begin(recording)) {
@@ -53,7 +53,7 @@ public final class RecorderService {
             // After the barrier, the batch that was in progress when the recording was activated has been committed.
             reads.barrier(Priority.NORMAL, () -> recording.begin(store.revision()), error -> {
                 recorder.end(recording);
-                Answers.fail(call, error);
+                CallResponses.fail(call, error);
             });
         }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * stream is ended, because the log does not wait for it.
  */
 final class Recording {
-    private static final int MOST_BYTES = 32 << 20;
+    private static final int MAX_BYTES = 32 << 20;
     /** The size at which a response is sent. */
     private static final int RESPONSE = 64 << 10;
 
@@ -35,7 +35,7 @@ final class Recording {
         if (lostAt > 0) {
             return;
         }
-        if (waitingBytes + applied.size() > MOST_BYTES) {
+        if (waitingBytes + applied.size() > MAX_BYTES) {
             lostAt = applied.index();
         } else {
             waiting.add(applied);

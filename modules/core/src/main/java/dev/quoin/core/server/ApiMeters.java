@@ -61,8 +61,8 @@ public final class ApiMeters {
     }
 
     /** Registers the metrics of all methods. Must be called before the first scrape. */
-    public void show() {
-        methods.forEach(MethodMeter::show);
+    public void register() {
+        methods.forEach(MethodMeter::register);
     }
 
     /** Returns the request counts by key prefix. */

@@ -7,11 +7,11 @@ import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.MethodKind;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.EndedStream;
 import dev.quoin.core.answer.RequestException;
-import dev.quoin.core.auth.identity.ArrivingStream;
-import dev.quoin.core.auth.identity.ArrivingTokens;
+import dev.quoin.core.auth.identity.DeferredStream;
+import dev.quoin.core.auth.identity.PendingLogins;
 import dev.quoin.core.auth.rules.Access;
 import dev.quoin.core.auth.rules.MethodRules;
 import dev.quoin.core.caller.Caller;
@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 /** The served methods by path. Filled before it is passed to a transport, and not modified afterwards. */
 public final class ApiMethods implements ApiHandler {
     private final Map<String, ApiMethod> methods = new HashMap<>();
-    private final Eligibility eligibility;
+    private final CallAdmission eligibility;
     private final Authorizer authorizer;
     private final Callers callers;
-    private final ArrivingTokens arriving;
+    private final PendingLogins arriving;
     private final CallObservers observers;
     private final ApiMeters meters;
     private final RequestCopies copies = new RequestCopies();
@@ -45,9 +45,9 @@ public final class ApiMethods implements ApiHandler {
      * @param meters count every call
      */
     public ApiMethods(
-            Eligibility eligibility,
+            CallAdmission eligibility,
             Authorizer authorizer,
-            ArrivingTokens arriving,
+            PendingLogins arriving,
             CallObservers observers,
             ApiMeters meters) {
         this.eligibility = eligibility;
@@ -79,19 +79,19 @@ public final class ApiMethods implements ApiHandler {
             eligibility.admit(method, call, request);
             permitted(method, handler, call, request);
         } catch (RequestException e) {
-            if (e.error() == EtcdError.INVALID_AUTH_TOKEN && arriving.isOnItsWay(call)) {
+            if (e.error() == EtcdError.INVALID_AUTH_TOKEN && arriving.isLoginPending(call)) {
                 serveLater(method, handler, call, request);
             } else {
-                Answers.fail(call, e);
+                CallResponses.fail(call, e);
             }
         } catch (RuntimeException e) {
-            Answers.fail(call, e);
+            CallResponses.fail(call, e);
         }
     }
 
     private void permitted(EtcdMethods method, UnaryMethod handler, Call call, ByteBuffer request) {
-        Caller caller = CallObservers.asking(call, callers.of(call));
-        if (authorizer.areNeeded()) {
+        Caller caller = CallObservers.tagCaller(call, callers.of(call));
+        if (authorizer.isEnabled()) {
             switch (MethodRules.of(method)) {
                 case ADMIN -> {
                     authorizer.admin(call, caller, request, (who, checked) -> handler.handle(call, who, checked));
@@ -99,7 +99,7 @@ public final class ApiMethods implements ApiHandler {
                 }
                 case USER -> {
                     // This member may not have applied the user's creation yet.
-                    if (caller.isVouchedFor()) {
+                    if (caller.isFromProvider()) {
                         authorizer.check(
                                 call,
                                 caller,
@@ -121,7 +121,7 @@ public final class ApiMethods implements ApiHandler {
     private void serveLater(EtcdMethods method, UnaryMethod handler, Call call, ByteBuffer request) {
         ByteBuffer copy = copies.copy(request);
         if (copy == null) {
-            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
             return;
         }
         boolean waits = arriving.await(call, () -> {
@@ -129,17 +129,17 @@ public final class ApiMethods implements ApiHandler {
             try {
                 permitted(method, handler, call, copy);
             } catch (RuntimeException e) {
-                Answers.fail(call, e);
+                CallResponses.fail(call, e);
             }
         });
         if (!waits) {
             copies.release(copy);
-            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
     }
 
     private CallListener openPermitted(EtcdMethods method, StreamHandler handler, Call call) {
-        if (authorizer.areNeeded() && MethodRules.of(method) == MethodRules.ADMIN) {
+        if (authorizer.isEnabled() && MethodRules.of(method) == MethodRules.ADMIN) {
             try {
                 authorizer.authentication().access(call).requireAdmin();
             } catch (RequestException e) {
@@ -150,7 +150,7 @@ public final class ApiMethods implements ApiHandler {
     }
 
     private CallListener openLater(StreamHandler handler, Call call) {
-        ArrivingStream stream = new ArrivingStream(call, handler);
+        DeferredStream stream = new DeferredStream(call, handler);
         return arriving.await(call, stream::open)
                 ? stream
                 : EndedStream.with(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
@@ -159,7 +159,7 @@ public final class ApiMethods implements ApiHandler {
     /** Adds a streaming method. */
     public void streaming(EtcdMethods method, StreamHandler handler) {
         StreamHandler permitted = call -> openPermitted(method, handler, call);
-        StreamHandler known = call -> arriving.isOnItsWay(call) ? openLater(permitted, call) : permitted.open(call);
+        StreamHandler known = call -> arriving.isLoginPending(call) ? openLater(permitted, call) : permitted.open(call);
         StreamHandler admitted = eligibility.admitting(method, known);
         add(new ApiMethod.Streaming(
                 method.path(),

@@ -20,7 +20,7 @@ import static dev.quoin.protocol.internal.InternalRaftRequest.AUTH_USER_REVOKE_R
 import com.google.protobuf.MessageLite;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.auth.password.Passwords;
 import dev.quoin.core.caller.Caller;
@@ -41,10 +41,10 @@ import java.util.function.Function;
 public final class AuthService {
     private final Proposer proposer;
     private final Passwords passwords;
-    private final LogIns logIns;
+    private final LoginHandler logIns;
 
     /** Creates the service. */
-    public AuthService(Proposer proposer, Passwords passwords, LogIns logIns) {
+    public AuthService(Proposer proposer, Passwords passwords, LoginHandler logIns) {
         this.proposer = proposer;
         this.passwords = passwords;
         this.logIns = logIns;
@@ -75,7 +75,7 @@ public final class AuthService {
         methods.unary(
                 method,
                 (call, caller, request) -> proposer.propose(
-                        Proposal.of(caller, operation, request), outcome -> Answers.send(call, outcome)));
+                        Proposal.of(caller, operation, request), outcome -> CallResponses.send(call, outcome)));
     }
 
     private void addUser(Call call, Caller caller, ByteBuffer message) {
@@ -107,7 +107,7 @@ public final class AuthService {
         } else if (isBase64(request.getHashedPassword())) {
             propose(call, caller, AUTH_USER_CHANGE_PASSWORD_FIELD_NUMBER, bare);
         } else {
-            call.fail(StatusCode.UNKNOWN, LogIns.NO_PASSWORD_USER);
+            call.fail(StatusCode.UNKNOWN, LoginHandler.NO_PASSWORD_USER);
         }
     }
 
@@ -134,12 +134,12 @@ public final class AuthService {
                         operation,
                         request.apply(Base64.getEncoder().encodeToString(hash))));
         if (!accepted) {
-            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
     }
 
     private void propose(Call call, Caller caller, int operation, MessageLite request) {
         ByteBuffer encoded = ByteBuffer.wrap(request.toByteArray());
-        proposer.propose(Proposal.of(caller, operation, encoded), outcome -> Answers.send(call, outcome));
+        proposer.propose(Proposal.of(caller, operation, encoded), outcome -> CallResponses.send(call, outcome));
     }
 }

@@ -2,7 +2,7 @@ package dev.quoin.core.server;
 
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.transport.Call;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.auth.identity.Authentication;
 import dev.quoin.core.auth.rules.Access;
@@ -36,7 +36,7 @@ public final class Authorizer {
     }
 
     /** Returns true if authentication is enabled. */
-    boolean areNeeded() {
+    boolean isEnabled() {
         return authentication.isOn();
     }
 
@@ -73,18 +73,18 @@ public final class Authorizer {
     void check(
             Call call, Caller caller, ByteBuffer request, Consumer<Access> needs, BiConsumer<Caller, ByteBuffer> then) {
         // Skip the check while auth is disabled, because it would needlessly copy every key of a transaction.
-        if (!areNeeded() || isPermitted(caller, needs)) {
+        if (!isEnabled() || isPermitted(caller, needs)) {
             then.accept(caller, request);
             return;
         }
         ByteBuffer copy = copies.copy(request);
         if (copy == null) {
-            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
             return;
         }
         reads.begin(call.loop(), Priority.NORMAL, () -> checkAgain(call, copy, needs, then), error -> {
             copies.release(copy);
-            Answers.fail(call, error);
+            CallResponses.fail(call, error);
         });
     }
 
@@ -108,7 +108,7 @@ public final class Authorizer {
             needs.accept(authentication.access(caller));
             then.accept(caller, request);
         } catch (RuntimeException e) {
-            Answers.fail(call, e);
+            CallResponses.fail(call, e);
         }
     }
 }

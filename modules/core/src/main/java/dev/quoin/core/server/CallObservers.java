@@ -9,7 +9,7 @@ import dev.quoin.core.audit.AuditTrails;
 import dev.quoin.core.caller.CallObserver;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.caller.Callers;
-import dev.quoin.core.trace.FollowedCall;
+import dev.quoin.core.trace.TracingObserver;
 import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ public final class CallObservers {
     public CallObservers(AuditHook audit, Callers callers, @Nullable Tracing tracing, Clock clock) {
         this.audit = audit;
         this.callers = callers;
-        this.traces = FollowedCall.source(tracing, clock);
+        this.traces = TracingObserver.source(tracing, clock);
     }
 
     /** Returns the observer source for a method, or null if its calls are not observed. */
@@ -48,9 +48,9 @@ public final class CallObservers {
     }
 
     /** Returns the caller, tagged by the call's observer if it has one. */
-    static Caller asking(Call call, Caller caller) {
+    static Caller tagCaller(Call call, Caller caller) {
         CallObserver observer = call instanceof MeteredCall metered ? metered.observer() : null;
-        return observer == null ? caller : observer.asking(caller);
+        return observer == null ? caller : observer.tagCaller(caller);
     }
 
     /** Wraps a call's continuation so that its observer records the wait. */
@@ -66,8 +66,8 @@ public final class CallObservers {
         }
 
         @Override
-        public Caller asking(Caller caller) {
-            return traced.asking(caller);
+        public Caller tagCaller(Caller caller) {
+            return traced.tagCaller(caller);
         }
 
         @Override

@@ -4,7 +4,7 @@ import com.google.protobuf.MessageLite;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.cluster.ChangeContext;
@@ -70,7 +70,7 @@ public final class ClusterService {
 
     private void list(Call call) {
         StoreView view = state.views().current(call.loop());
-        Answers.send(
+        CallResponses.send(
                 call,
                 MemberListResponse.newBuilder()
                         .setHeader(responses.header())
@@ -97,10 +97,10 @@ public final class ClusterService {
         MemberChange.Kind kind = added.getIsLearner() ? MemberChange.Kind.ADD_LEARNER : MemberChange.Kind.ADD_VOTER;
         Member proposed = added.getIsLearner() ? LearnerLimit.with(added, maxLearners) : added;
         MemberChange change =
-                ChangeContext.change(kind, proposed, control.rules().areEtcds());
+                ChangeContext.change(kind, proposed, control.rules().isEtcdCompatible());
         MemberVeto veto = veto(change);
         if (veto != null) {
-            Answers.fail(call, veto.error());
+            CallResponses.fail(call, veto.error());
             return;
         }
         change(
@@ -127,14 +127,14 @@ public final class ClusterService {
 
     private void update(Call call, Caller caller, ByteBuffer message) {
         MemberUpdateRequest request = Decoding.parse(() -> MemberUpdateRequest.parseFrom(message));
-        Member news = Member.newBuilder()
+        Member updated = Member.newBuilder()
                 .setID(request.getID())
                 .addAllPeerURLs(PeerUrls.checked(request.getPeerURLsList()))
                 .build();
         change(
                 call,
                 ChangeContext.change(
-                        MemberChange.Kind.UPDATE, news, control.rules().areEtcds()),
+                        MemberChange.Kind.UPDATE, updated, control.rules().isEtcdCompatible()),
                 members -> MemberUpdateResponse.newBuilder()
                         .setHeader(responses.header())
                         .addAllMembers(members)

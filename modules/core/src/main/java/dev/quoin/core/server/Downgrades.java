@@ -3,7 +3,7 @@ package dev.quoin.core.server;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.caller.Caller;
@@ -42,7 +42,7 @@ final class Downgrades {
     }
 
     void register(ApiMethods methods) {
-        methods.unary(EtcdMethods.MAINTENANCE_DOWNGRADE, this::answer);
+        methods.unary(EtcdMethods.MAINTENANCE_DOWNGRADE, this::reply);
     }
 
     /** Returns the downgrade information for a Status response. */
@@ -56,10 +56,10 @@ final class Downgrades {
                         .build();
     }
 
-    private void answer(Call call, Caller caller, ByteBuffer message) {
+    private void reply(Call call, Caller caller, ByteBuffer message) {
         DowngradeRequest request = Decoding.parse(() -> DowngradeRequest.parseFrom(message));
         switch (request.getAction()) {
-            case VALIDATE, ENABLE -> Answers.fail(call, refusal(request.getVersion()));
+            case VALIDATE, ENABLE -> CallResponses.fail(call, refusal(request.getVersion()));
             case CANCEL -> cancel(call, caller);
             case UNRECOGNIZED -> call.fail(StatusCode.UNKNOWN, "etcdserver: unknown method");
         }
@@ -78,7 +78,7 @@ final class Downgrades {
                     if (error == null) {
                         call.loop().execute(() -> cancelled(call));
                     } else {
-                        Answers.fail(call, error);
+                        CallResponses.fail(call, error);
                     }
                 });
     }
@@ -90,7 +90,7 @@ final class Downgrades {
         if (version != null) {
             response.setVersion(version.substring(0, version.lastIndexOf('.')));
         }
-        Answers.send(call, response.build());
+        CallResponses.send(call, response.build());
     }
 
     private static EtcdError refusal(String version) {

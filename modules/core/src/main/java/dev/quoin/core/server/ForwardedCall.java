@@ -5,7 +5,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.HeldRequest;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Outcome;
 import dev.quoin.core.propose.Waiter;
 import java.nio.ByteBuffer;
@@ -26,13 +26,13 @@ abstract class ForwardedCall implements Call, Waiter {
     }
 
     /** Returns a waiter that sends a proposal's outcome as the call's response. */
-    static Waiter answering(Call call) {
-        return call instanceof ForwardedCall forwarded ? forwarded : outcome -> Answers.send(call, outcome);
+    static Waiter asWaiter(Call call) {
+        return call instanceof ForwardedCall forwarded ? forwarded : outcome -> CallResponses.send(call, outcome);
     }
 
     @Override
     public final void done(Outcome outcome) {
-        Answers.send(this, outcome);
+        CallResponses.send(this, outcome);
     }
 
     @Override

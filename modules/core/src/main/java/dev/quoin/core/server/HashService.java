@@ -2,7 +2,7 @@ package dev.quoin.core.server;
 
 import com.google.protobuf.MessageLite;
 import dev.quoin.api.transport.Call;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.caller.Caller;
@@ -75,18 +75,18 @@ public final class HashService {
         return () -> call.isCancelled() || readers.isClosing();
     }
 
-    private void onReader(Call call, Function<StoreView, MessageLite> answer) {
+    private void onReader(Call call, Function<StoreView, MessageLite> reply) {
         boolean accepted = readers.offer(() -> {
             try (StoreView view = store.openView()) {
-                Answers.send(call, answer.apply(view));
+                CallResponses.send(call, reply.apply(view));
             } catch (KeyHash.Interrupted e) {
-                Answers.fail(call, EtcdError.STOPPED);
+                CallResponses.fail(call, EtcdError.STOPPED);
             } catch (RuntimeException e) {
-                Answers.fail(call, e);
+                CallResponses.fail(call, e);
             }
         });
         if (!accepted) {
-            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
     }
 }

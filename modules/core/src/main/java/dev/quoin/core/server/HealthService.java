@@ -3,7 +3,7 @@ package dev.quoin.core.server;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.protocol.health.HealthCheckRequest;
@@ -32,7 +32,7 @@ public final class HealthService {
         methods.unary(EtcdMethods.HEALTH_CHECK, HealthService::check);
         methods.unary(
                 EtcdMethods.HEALTH_LIST,
-                (call, caller, request) -> Answers.send(
+                (call, caller, request) -> CallResponses.send(
                         call,
                         HealthListResponse.newBuilder().putStatuses("", SERVING).build()));
         methods.streaming(EtcdMethods.HEALTH_WATCH, Watch::new);
@@ -40,9 +40,9 @@ public final class HealthService {
 
     private static void check(Call call, Caller caller, ByteBuffer message) {
         if (!isWhole(message)) {
-            throw Answers.refusal(StatusCode.NOT_FOUND, "unknown service");
+            throw CallResponses.refusal(StatusCode.NOT_FOUND, "unknown service");
         }
-        Answers.send(call, SERVING);
+        CallResponses.send(call, SERVING);
     }
 
     private static boolean isWhole(ByteBuffer message) {
@@ -65,7 +65,7 @@ public final class HealthService {
             try {
                 call.send(ByteBuffer.wrap((isWhole(message) ? SERVING : UNKNOWN).toByteArray()));
             } catch (IllegalArgumentException e) {
-                Answers.fail(call, e);
+                CallResponses.fail(call, e);
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.quoin.core.server;
 
 import dev.quoin.api.transport.Call;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.auth.rules.KeysOfLease;
@@ -79,7 +79,7 @@ public final class KvService {
     private void put(Call call, Caller caller, ByteBuffer request) {
         PutCommand put = puts.get().read(request).check();
         quota.check();
-        if (!authorizer.areNeeded()) {
+        if (!authorizer.isEnabled()) {
             propose(call, caller, InternalRaftRequest.PUT_FIELD_NUMBER, request);
             return;
         }
@@ -134,9 +134,9 @@ public final class KvService {
         Proposal proposal = Proposal.of(caller, InternalRaftRequest.COMPACTION_FIELD_NUMBER, request);
         proposer.propose(proposal, outcome -> {
             if (compaction.getPhysical() && outcome.error() == null) {
-                compactor.whenRemoved(compaction.getRevision(), () -> Answers.send(call, outcome));
+                compactor.whenRemoved(compaction.getRevision(), () -> CallResponses.send(call, outcome));
             } else {
-                Answers.send(call, outcome);
+                CallResponses.send(call, outcome);
             }
         });
     }
@@ -146,6 +146,6 @@ public final class KvService {
     }
 
     private void propose(Call call, Caller caller, int operation, ByteBuffer request) {
-        proposer.propose(Proposal.of(caller, operation, request), ForwardedCall.answering(call));
+        proposer.propose(Proposal.of(caller, operation, request), ForwardedCall.asWaiter(call));
     }
 }

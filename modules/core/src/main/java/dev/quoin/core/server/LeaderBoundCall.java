@@ -4,7 +4,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -40,10 +40,10 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
     /** Closes the stream with a no-leader error. Any thread may call it. */
     void leaderLost() {
         call.loop().execute(() -> {
-            CallListener told = handler;
-            if (told != null && isOpen()) {
-                close(Answers.code(EtcdError.NO_LEADER), EtcdError.NO_LEADER.text());
-                told.onCancel();
+            CallListener listener = handler;
+            if (listener != null && isOpen()) {
+                close(CallResponses.code(EtcdError.NO_LEADER), EtcdError.NO_LEADER.text());
+                listener.onCancel();
             }
         });
     }
@@ -85,25 +85,25 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
 
     @Override
     public void onMessage(ByteBuffer message) {
-        CallListener told = handler;
-        if (told != null && isOpen()) {
-            told.onMessage(message);
+        CallListener listener = handler;
+        if (listener != null && isOpen()) {
+            listener.onMessage(message);
         }
     }
 
     @Override
     public void onHalfClose() {
-        CallListener told = handler;
-        if (told != null && isOpen()) {
-            told.onHalfClose();
+        CallListener listener = handler;
+        if (listener != null && isOpen()) {
+            listener.onHalfClose();
         }
     }
 
     @Override
     public void onReady() {
-        CallListener told = handler;
-        if (told != null && isOpen()) {
-            told.onReady();
+        CallListener listener = handler;
+        if (listener != null && isOpen()) {
+            listener.onReady();
         }
     }
 
@@ -114,10 +114,10 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
             first = !ended;
             ended = true;
         }
-        CallListener told = handler;
-        if (told != null && first) {
+        CallListener listener = handler;
+        if (listener != null && first) {
             onEnd.accept(this);
-            told.onCancel();
+            listener.onCancel();
         }
     }
 

@@ -14,16 +14,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * The delay allows for an election, because reopening a stream costs more than retrying a request. Thread-safe.
  */
 public final class LeaderStreams {
-    private static final int PATIENCE = 3;
+    private static final int MAX_LEADERLESS_CHECKS = 3;
 
     private final ConsensusNode consensus;
     private final long electionNanos;
     private final Agent agent;
     private final Set<LeaderBoundCall> open = ConcurrentHashMap.newKeySet();
     /** True while a leader check is scheduled. At most one is scheduled at a time. */
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
-    private int without;
+    private int leaderlessChecks;
 
     /**
      * Creates an empty set of streams.
@@ -40,26 +40,26 @@ public final class LeaderStreams {
     CallListener open(Call call, StreamHandler handler) {
         LeaderBoundCall bound = new LeaderBoundCall(call, open::remove);
         open.add(bound);
-        lookLater();
+        schedulePoll();
         return bound.open(handler);
     }
 
-    private void lookLater() {
-        if (looking.compareAndSet(false, true)) {
-            agent.schedule(electionNanos, this::look);
+    private void schedulePoll() {
+        if (pollScheduled.compareAndSet(false, true)) {
+            agent.schedule(electionNanos, this::poll);
         }
     }
 
-    private void look() {
-        looking.set(false);
+    private void poll() {
+        pollScheduled.set(false);
         if (open.isEmpty()) {
-            without = 0;
+            leaderlessChecks = 0;
             return;
         }
-        without = consensus.status().leaderId() == 0 ? without + 1 : 0;
-        if (without >= PATIENCE) {
+        leaderlessChecks = consensus.status().leaderId() == 0 ? leaderlessChecks + 1 : 0;
+        if (leaderlessChecks >= MAX_LEADERLESS_CHECKS) {
             open.forEach(LeaderBoundCall::leaderLost);
         }
-        lookLater();
+        schedulePoll();
     }
 }

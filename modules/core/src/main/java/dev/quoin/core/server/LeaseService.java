@@ -3,14 +3,14 @@ package dev.quoin.core.server;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.auth.rules.Access;
 import dev.quoin.core.auth.rules.KeysOfLease;
 import dev.quoin.core.auth.rules.RequestRules;
 import dev.quoin.core.caller.Caller;
-import dev.quoin.core.lease.LeaseAnswers;
+import dev.quoin.core.lease.LeaseQueries;
 import dev.quoin.core.lease.LeaseScans;
 import dev.quoin.core.lease.Lessor;
 import dev.quoin.core.propose.Proposal;
@@ -32,12 +32,12 @@ import java.util.random.RandomGenerator;
 public final class LeaseService {
     private final Proposer proposer;
     private final Quota quota;
-    private final LeaseAnswers times;
+    private final LeaseQueries times;
     private final LeaseScans scans;
     private final RandomGenerator random;
     private final Authorizer authorizer;
 
-    public LeaseService(LocalState state, WritePath writes, LeaseAnswers times, Lessor lessor, RandomGenerator random) {
+    public LeaseService(LocalState state, WritePath writes, LeaseQueries times, Lessor lessor, RandomGenerator random) {
         this.quota = writes.quota();
         this.authorizer = writes.authorizer();
         this.proposer = writes.proposer();
@@ -63,7 +63,7 @@ public final class LeaseService {
         ByteBuffer granted = ByteBuffer.wrap(grant.toByteArray());
         proposer.propose(
                 Proposal.of(caller, InternalRaftRequest.LEASE_GRANT_FIELD_NUMBER, granted),
-                outcome -> Answers.send(call, outcome));
+                outcome -> CallResponses.send(call, outcome));
     }
 
     /** Returns a random positive ID. In the unlikely case of a collision, the grant fails when it is applied. */
@@ -84,7 +84,7 @@ public final class LeaseService {
                 access -> RequestRules.lease(access, lease, keys),
                 (who, checked) -> proposer.propose(
                         Proposal.of(who, InternalRaftRequest.LEASE_REVOKE_FIELD_NUMBER, checked),
-                        outcome -> Answers.send(call, outcome)));
+                        outcome -> CallResponses.send(call, outcome)));
     }
 
     private void timeToLive(Call call, Caller caller, ByteBuffer message) {
@@ -102,7 +102,7 @@ public final class LeaseService {
 
     /** The caller's permission to read keys, under the rules in force when the request arrived. */
     private final class KeyPermission implements LeaseScans.Permission {
-        private final boolean authEnabled = authorizer.areNeeded();
+        private final boolean authEnabled = authorizer.isEnabled();
         private final long authRevision = authorizer.authentication().revision();
         private final Access access;
 
@@ -151,13 +151,13 @@ public final class LeaseService {
             try {
                 LeaseKeepAliveRequest request = Decoding.parse(() -> LeaseKeepAliveRequest.parseFrom(message));
                 reasons.incrementAndGet();
-                if (authorizer.areNeeded()) {
+                if (authorizer.isEnabled()) {
                     renewIfPermitted(request);
                 } else {
                     times.renew(call, request, this::renewed);
                 }
             } catch (IllegalArgumentException | RequestException e) {
-                Answers.fail(call, e);
+                CallResponses.fail(call, e);
             }
         }
 

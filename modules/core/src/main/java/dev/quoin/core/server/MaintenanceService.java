@@ -2,12 +2,12 @@ package dev.quoin.core.server;
 
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.cluster.Alarms;
-import dev.quoin.core.membership.LeaderMoves;
+import dev.quoin.core.membership.LeadershipTransfers;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.read.LocalState;
@@ -16,7 +16,7 @@ import dev.quoin.core.read.Readers;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.upkeep.Compactor;
 import dev.quoin.core.upkeep.Defragmenter;
-import dev.quoin.core.upkeep.Upkeep;
+import dev.quoin.core.upkeep.PeriodicMaintenance;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -34,14 +34,14 @@ import java.util.concurrent.Semaphore;
 /** The Maintenance service, except for status and hashes. */
 public final class MaintenanceService {
     /** The limit on concurrent snapshots. Each holds a view of the store until its client has read it. */
-    private static final int MOST_SNAPSHOTS = 16;
+    private static final int MAX_SNAPSHOTS = 16;
 
     private final LocalState state;
     private final Readers readers;
     private final Authorizer authorizer;
     private final Proposer proposer;
     private final FullScanTimes times;
-    private final Semaphore snapshots = new Semaphore(MOST_SNAPSHOTS);
+    private final Semaphore snapshots = new Semaphore(MAX_SNAPSHOTS);
 
     /**
      * Creates the service.
@@ -57,7 +57,7 @@ public final class MaintenanceService {
     }
 
     public void register(
-            ApiMethods methods, Compactor compactor, Defragmenter defragmenter, Upkeep upkeep, LeaderMoves moves) {
+            ApiMethods methods, Compactor compactor, Defragmenter defragmenter, PeriodicMaintenance maintenance, LeadershipTransfers moves) {
         // Defragment waits for earlier compactions, so that their space is reclaimed too. As in etcd, the response has
         // no header.
         methods.unary(
@@ -65,7 +65,7 @@ public final class MaintenanceService {
                 (call, caller, request) -> compactor.whenRemoved(
                         state.store().compacted(),
                         () -> defragmenter.defragment(call, DefragmentResponse::getDefaultInstance)));
-        methods.unary(EtcdMethods.MAINTENANCE_ALARM, (call, caller, request) -> alarm(call, caller, request, upkeep));
+        methods.unary(EtcdMethods.MAINTENANCE_ALARM, (call, caller, request) -> alarm(call, caller, request, maintenance));
         methods.streaming(EtcdMethods.MAINTENANCE_SNAPSHOT, this::snapshot);
         new Downgrades(state, proposer).register(methods);
         methods.unary(EtcdMethods.MAINTENANCE_MOVE_LEADER, (call, caller, request) -> moveLeader(call, request, moves));
@@ -77,18 +77,18 @@ public final class MaintenanceService {
             if (!snapshots.tryAcquire()) {
                 throw new RequestException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
             }
-            begin.accept(new SnapshotPieces(same, state.store(), times.backup(), snapshots::release));
+            begin.accept(new SnapshotChunks(same, state.store(), times.backup(), snapshots::release));
         });
     }
 
-    private static void moveLeader(Call call, ByteBuffer message, LeaderMoves moves) {
+    private static void moveLeader(Call call, ByteBuffer message, LeadershipTransfers moves) {
         MoveLeaderRequest request = Decoding.parse(() -> MoveLeaderRequest.parseFrom(message));
         moves.move(request.getTargetID(), error -> {
             if (error == null) {
                 // As in etcd, the response has no header.
-                Answers.send(call, MoveLeaderResponse.getDefaultInstance());
+                CallResponses.send(call, MoveLeaderResponse.getDefaultInstance());
             } else {
-                Answers.fail(call, error);
+                CallResponses.fail(call, error);
             }
         });
     }
@@ -96,12 +96,12 @@ public final class MaintenanceService {
     /**
      * Handles an alarm request. A change is acknowledged after the quota is rechecked, so the next put sees the result.
      */
-    private void alarm(Call call, Caller caller, ByteBuffer message, Upkeep upkeep) {
+    private void alarm(Call call, Caller caller, ByteBuffer message, PeriodicMaintenance maintenance) {
         AlarmRequest request = Decoding.parse(() -> AlarmRequest.parseFrom(message.duplicate()));
         if (request.getAction() == AlarmRequest.AlarmAction.GET) {
             StoreView view = state.views().current(call.loop());
             List<AlarmMember> alarms = Alarms.list(view.backend(), request.getAlarmValue());
-            Answers.send(
+            CallResponses.send(
                     call,
                     AlarmResponse.newBuilder()
                             .setHeader(state.headers().message(view.revision()))
@@ -114,7 +114,7 @@ public final class MaintenanceService {
                     message,
                     (who, checked) -> proposer.propose(
                             Proposal.of(who, InternalRaftRequest.ALARM_FIELD_NUMBER, checked),
-                            outcome -> upkeep.lookAtQuota(() -> Answers.send(call, outcome))));
+                            outcome -> maintenance.recheckQuota(() -> CallResponses.send(call, outcome))));
         }
     }
 }

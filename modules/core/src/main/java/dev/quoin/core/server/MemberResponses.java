@@ -2,7 +2,7 @@ package dev.quoin.core.server;
 
 import com.google.protobuf.MessageLite;
 import dev.quoin.api.transport.Call;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.read.LocalState;
 import dev.quoin.core.store.StoreView;
@@ -34,13 +34,13 @@ final class MemberResponses {
     /** Sends the error if there is one, and otherwise a response with the current members. */
     void send(Call call, @Nullable EtcdError error, Function<List<Member>, MessageLite> response) {
         if (error != null) {
-            Answers.fail(call, error);
+            CallResponses.fail(call, error);
             return;
         }
         try {
-            Answers.send(call, response.apply(members()));
+            CallResponses.send(call, response.apply(members()));
         } catch (RuntimeException e) {
-            Answers.fail(call, e);
+            CallResponses.fail(call, e);
         }
     }
 }

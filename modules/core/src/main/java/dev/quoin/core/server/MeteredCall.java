@@ -89,7 +89,7 @@ final class MeteredCall extends ForwardedCall {
                 prefix.add(requestBytes + responseBytes);
             }
             if (nanos > meters.slowNanos && meters.slowLines.admits(now)) {
-                tellSlow(nanos, code);
+                logSlowCall(nanos, code);
             }
             if (observer != null) {
                 observer.ended(outcome, message, now, nanos);
@@ -111,7 +111,7 @@ final class MeteredCall extends ForwardedCall {
                 : StatusCode.CANCELLED;
     }
 
-    private void tellSlow(long nanos, StatusCode code) {
+    private void logSlowCall(long nanos, StatusCode code) {
         LOG.atWarn()
                 .addKeyValue("time spent", nanos / 1_000_000.0 + "ms")
                 .addKeyValue("remote", call.remoteAddress())

@@ -38,7 +38,7 @@ final class MethodMeter {
     /**
      * Registers all counters, including those still at zero, so that an alert sees the increase at the first failure.
      */
-    void show() {
+    void register() {
         Label[] labels = labels();
         boolean unary = method.kind() == MethodKind.UNARY;
         for (StatusCode code : CODES) {

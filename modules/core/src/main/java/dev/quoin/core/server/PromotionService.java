@@ -7,7 +7,7 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.transport.Call;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.caller.Caller;
@@ -15,7 +15,7 @@ import dev.quoin.core.cluster.ChangeContext;
 import dev.quoin.core.peer.ClientToken;
 import dev.quoin.core.peer.LeaderCalls;
 import dev.quoin.core.peer.LeaderVerdict;
-import dev.quoin.core.peer.OnLeader;
+import dev.quoin.core.peer.LeaderDispatcher;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.read.LocalState;
@@ -34,7 +34,7 @@ public final class PromotionService {
 
     private final LinearizableReads reads;
     private final MemberControl control;
-    private final OnLeader leader;
+    private final LeaderDispatcher leader;
     private final MemberResponses responses;
     private final LongAdder succeeded = new LongAdder();
     private final LongAdder failed = new LongAdder();
@@ -43,7 +43,7 @@ public final class PromotionService {
             LocalState state, LinearizableReads reads, MemberControl control, LeaderCalls leader, Meters meters) {
         this.reads = reads;
         this.control = control;
-        this.leader = new OnLeader(leader, () -> control.consensus().status().leader());
+        this.leader = new LeaderDispatcher(leader, () -> control.consensus().status().leader());
         this.responses = new MemberResponses(state);
         // Registered as gauges, because the library requires counter names to end in _total.
         meters.gauge(
@@ -59,16 +59,16 @@ public final class PromotionService {
 
     public void register(ApiMethods methods, PeerHub peers) {
         methods.unary(EtcdMethods.MEMBER_PROMOTE, this::promote);
-        peers.answer(PROMOTE, this::promoteForAnother);
+        peers.respond(PROMOTE, this::promoteForPeer);
     }
 
     private void promote(Call call, Caller caller, ByteBuffer message) {
         long id = Decoding.parse(() -> MemberPromoteRequest.parseFrom(message)).getID();
         MemberPromoteRequest request =
                 ClientToken.with(MemberPromoteRequest.newBuilder().setID(id).build(), call);
-        leader.ask(
+        leader.query(
                 call,
-                new OnLeader.Question<>(PROMOTE, request::toByteArray, verdict -> verdict),
+                new LeaderDispatcher.LeaderRpc<>(PROMOTE, request::toByteArray, verdict -> verdict),
                 done -> promote(id, done),
                 verdict -> promoted(call, verdict));
     }
@@ -77,25 +77,25 @@ public final class PromotionService {
     private void promoted(Call call, byte[] verdict) {
         EtcdError error = LeaderVerdict.error(verdict);
         if (error != null) {
-            Answers.fail(call, error);
+            CallResponses.fail(call, error);
         } else {
             call.loop().execute(() -> reads.begin(call, () -> responses.send(call, null, this::promoted)));
         }
     }
 
-    private void promoteForAnother(byte[] request, Completion<byte[]> answer) {
+    private void promoteForPeer(byte[] request, Completion<byte[]> reply) {
         if (!control.consensus().status().leader()) {
-            answer.failed(new ClusterException(Reason.LEADER_CHANGED, "this member does not lead"));
+            reply.failed(new ClusterException(Reason.LEADER_CHANGED, "this member does not lead"));
             return;
         }
         long id;
         try {
             id = MemberPromoteRequest.parseFrom(request).getID();
         } catch (InvalidProtocolBufferException e) {
-            answer.failed(new ClusterException(Reason.REJECTED, "not a request to promote", e));
+            reply.failed(new ClusterException(Reason.REJECTED, "not a request to promote", e));
             return;
         }
-        promote(id, answer);
+        promote(id, reply);
     }
 
     /** Promotes a learner on the leader and reports the verdict. */
@@ -107,7 +107,7 @@ public final class PromotionService {
             verdict.done(LeaderVerdict.of(e.error()));
             return;
         }
-        control.changes().make(ChangeContext.promotion(id, control.rules().areEtcds()), error -> {
+        control.changes().make(ChangeContext.promotion(id, control.rules().isEtcdCompatible()), error -> {
             (error == null ? succeeded : failed).increment();
             verdict.done(LeaderVerdict.of(error));
         });

@@ -5,7 +5,7 @@ import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.protocol.method.ApiSchema;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -49,27 +49,27 @@ public final class ReflectionService {
         return made;
     }
 
-    private ServerReflectionResponse answer(ServerReflectionRequest request) {
-        ServerReflectionResponse.Builder answer = ServerReflectionResponse.newBuilder()
+    private ServerReflectionResponse reply(ServerReflectionRequest request) {
+        ServerReflectionResponse.Builder reply = ServerReflectionResponse.newBuilder()
                 .setValidHost(request.getHost())
                 .setOriginalRequest(request);
         return switch (request.getMessageRequestCase()) {
-            case LIST_SERVICES -> answer.setListServicesResponse(services()).build();
+            case LIST_SERVICES -> reply.setListServicesResponse(services()).build();
             case FILE_BY_FILENAME ->
-                file(answer, schema().file(request.getFileByFilename()), "file " + request.getFileByFilename());
+                file(reply, schema().file(request.getFileByFilename()), "file " + request.getFileByFilename());
             case FILE_CONTAINING_SYMBOL ->
                 file(
-                        answer,
+                        reply,
                         schema().declaring(request.getFileContainingSymbol()),
                         "symbol " + request.getFileContainingSymbol());
             case FILE_CONTAINING_EXTENSION ->
                 file(
-                        answer,
+                        reply,
                         null,
                         "extension of " + request.getFileContainingExtension().getContainingType());
-            case ALL_EXTENSION_NUMBERS_OF_TYPE -> extensions(answer, request.getAllExtensionNumbersOfType());
+            case ALL_EXTENSION_NUMBERS_OF_TYPE -> extensions(reply, request.getAllExtensionNumbersOfType());
             case MESSAGEREQUEST_NOT_SET ->
-                error(answer, StatusCode.INVALID_ARGUMENT, "the reflection request is empty");
+                error(reply, StatusCode.INVALID_ARGUMENT, "the reflection request is empty");
         };
     }
 
@@ -85,15 +85,15 @@ public final class ReflectionService {
     }
 
     private static ServerReflectionResponse file(
-            ServerReflectionResponse.Builder answer, @Nullable FileDescriptor file, String asked) {
+            ServerReflectionResponse.Builder reply, @Nullable FileDescriptor file, String requested) {
         if (file == null) {
-            return error(answer, StatusCode.NOT_FOUND, "unknown " + asked);
+            return error(reply, StatusCode.NOT_FOUND, "unknown " + requested);
         }
         Set<FileDescriptor> all = new LinkedHashSet<>();
         collect(file, all);
         FileDescriptorResponse.Builder files = FileDescriptorResponse.newBuilder();
         all.forEach(one -> files.addFileDescriptorProto(one.toProto().toByteString()));
-        return answer.setFileDescriptorResponse(files).build();
+        return reply.setFileDescriptorResponse(files).build();
     }
 
     private static void collect(FileDescriptor file, Set<FileDescriptor> all) {
@@ -103,19 +103,19 @@ public final class ReflectionService {
     }
 
     /** Returns an empty list, because no message has extensions. */
-    private ServerReflectionResponse extensions(ServerReflectionResponse.Builder answer, String type) {
+    private ServerReflectionResponse extensions(ServerReflectionResponse.Builder reply, String type) {
         FileDescriptor file = schema().declaring(type);
         return file == null
-                ? error(answer, StatusCode.NOT_FOUND, "unknown type " + type)
-                : answer.setAllExtensionNumbersResponse(
+                ? error(reply, StatusCode.NOT_FOUND, "unknown type " + type)
+                : reply.setAllExtensionNumbersResponse(
                                 ExtensionNumberResponse.newBuilder().setBaseTypeName(type))
                         .build();
     }
 
     @SuppressWarnings("EnumOrdinal") // The API defines the ordinal of a StatusCode as its gRPC number.
     private static ServerReflectionResponse error(
-            ServerReflectionResponse.Builder answer, StatusCode code, String text) {
-        return answer.setErrorResponse(
+            ServerReflectionResponse.Builder reply, StatusCode code, String text) {
+        return reply.setErrorResponse(
                         ErrorResponse.newBuilder().setErrorCode(code.ordinal()).setErrorMessage(text))
                 .build();
     }
@@ -132,10 +132,10 @@ public final class ReflectionService {
         public void onMessage(ByteBuffer message) {
             try {
                 ServerReflectionRequest request = Decoding.parse(() -> ServerReflectionRequest.parseFrom(message));
-                call.send(ByteBuffer.wrap(answer(request).toByteArray()));
+                call.send(ByteBuffer.wrap(reply(request).toByteArray()));
                 call.request(1);
             } catch (RuntimeException e) {
-                Answers.fail(call, e);
+                CallResponses.fail(call, e);
             }
         }
 

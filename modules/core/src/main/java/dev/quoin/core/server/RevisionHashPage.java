@@ -59,31 +59,31 @@ public final class RevisionHashPage implements PageHandler {
     }
 
     @Override
-    public void serve(PageRequest request, Consumer<Page> answer) {
-        String asking = request.headers().apply("x-etcd-cluster-id");
+    public void serve(PageRequest request, Consumer<Page> reply) {
+        String peerClusterId = request.headers().apply("x-etcd-cluster-id");
         if (!request.method().equals("GET")) {
-            answer.accept(Page.onlyAllowed("GET"));
-        } else if (asking != null && !asking.equals(cluster)) {
-            answer.accept(Page.error(412, "cluster ID mismatch"));
+            reply.accept(Page.onlyAllowed("GET"));
+        } else if (peerClusterId != null && !peerClusterId.equals(cluster)) {
+            reply.accept(Page.error(412, "cluster ID mismatch"));
         } else {
-            answer(request, answer);
+            reply(request, reply);
         }
     }
 
-    private void answer(PageRequest request, Consumer<Page> answer) {
+    private void reply(PageRequest request, Consumer<Page> reply) {
         long revision;
         try {
-            JsonObject asked =
+            JsonObject requested =
                     JsonParser.parseString(new String(request.body(), UTF_8)).getAsJsonObject();
-            JsonElement said = asked.get("revision");
-            revision = said == null ? 0 : said.getAsLong();
+            JsonElement reported = requested.get("revision");
+            revision = reported == null ? 0 : reported.getAsLong();
         } catch (JsonParseException | IllegalStateException | UnsupportedOperationException | NumberFormatException e) {
-            answer.accept(Page.error(400, "error unmarshalling request"));
+            reply.accept(Page.error(400, "error unmarshalling request"));
             return;
         }
         long arrived = clock.nanoTime();
-        if (!readers.offer(() -> answer.accept(page(revision, arrived)))) {
-            answer.accept(Page.error(500, "etcdserver: too many requests"));
+        if (!readers.offer(() -> reply.accept(page(revision, arrived)))) {
+            reply.accept(Page.error(500, "etcdserver: too many requests"));
         }
     }
 

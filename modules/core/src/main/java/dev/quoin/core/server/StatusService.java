@@ -4,7 +4,7 @@ import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.storage.StorageStats;
 import dev.quoin.api.transport.Call;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.cluster.Alarms;
@@ -73,7 +73,7 @@ public final class StatusService {
                     alarm.getMemberID() == 0 ? "" : "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " ";
             response.addErrors(member + "alarm:" + name(alarm));
         }
-        Answers.send(call, response.build());
+        CallResponses.send(call, response.build());
     }
 
     /** Returns an alarm's name, or its number if only a newer server knows it. */

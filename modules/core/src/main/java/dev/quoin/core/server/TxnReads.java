@@ -1,7 +1,7 @@
 package dev.quoin.core.server;
 
 import dev.quoin.api.transport.Call;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.HeapBudget;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.answer.ResponseHeaders;
@@ -40,7 +40,7 @@ public final class TxnReads {
     /** Called on the call's event loop. A transaction that scans ranges continues on a reader thread. */
     void serve(Call call, TxnRequest txn) {
         StoreView view = views.current(call.loop());
-        if (authorizer.areNeeded()) {
+        if (authorizer.isEnabled()) {
             RequestRules.txn(authorizer.authentication().access(call), txn, authorizer.keysOfLease(call));
         }
         if (TxnExecution.readsSingleKeys(txn)) {
@@ -52,12 +52,12 @@ public final class TxnReads {
             try (view) {
                 respond(call, txn, view);
             } catch (RuntimeException e) {
-                Answers.fail(call, e);
+                CallResponses.fail(call, e);
             }
         });
         if (!accepted) {
             view.close();
-            Answers.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
     }
 

@@ -18,10 +18,10 @@ public interface BackendHome {
     default void forget(StorageBackend replaced) {}
 
     /** Releases part of the reserved disk space after a write failed on a full volume. Thread-safe. */
-    default void giveRoom() {}
+    default void releaseReservedSpace() {}
 
     /** Reserves disk space after a successful write, if none is reserved and enough is free. Thread-safe. */
-    default void keepRoom() {}
+    default void reserveSpace() {}
 
     /** An empty backend that is being filled. */
     interface Staged {

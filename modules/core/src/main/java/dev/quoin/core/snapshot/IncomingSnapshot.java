@@ -19,7 +19,7 @@ public final class IncomingSnapshot implements SnapshotSink {
     private final BackendHome.Staged staged;
     private final Consumer<Runnable> install;
     private final Runnable over;
-    private @Nullable ArrivingState state;
+    private @Nullable StateReceiver state;
     private boolean prepared;
     private boolean ended;
 
@@ -43,7 +43,7 @@ public final class IncomingSnapshot implements SnapshotSink {
             return;
         }
         try {
-            ArrivingState arriving = state == null ? begin(part.get(part.position())) : state;
+            StateReceiver arriving = state == null ? begin(part.get(part.position())) : state;
             state = arriving;
             arriving.take(part);
         } catch (StorageException e) {
@@ -51,15 +51,15 @@ public final class IncomingSnapshot implements SnapshotSink {
         }
     }
 
-    private ArrivingState begin(byte first) throws IOException {
-        return first == ArrivingDatabase.FIRST_BYTE
-                ? new ArrivingDatabase(meta, staged.backend(), present.disk(), staged.scratch())
-                : new ArrivingRows(meta, staged.backend());
+    private StateReceiver begin(byte first) throws IOException {
+        return first == EtcdDatabaseReceiver.FIRST_BYTE
+                ? new EtcdDatabaseReceiver(meta, staged.backend(), present.disk(), staged.scratch())
+                : new SnapshotRowReceiver(meta, staged.backend());
     }
 
     @Override
     public void prepare() throws IOException {
-        ArrivingState arrived = state;
+        StateReceiver arrived = state;
         if (arrived == null) {
             throw new IOException("the snapshot is truncated at byte 0");
         }

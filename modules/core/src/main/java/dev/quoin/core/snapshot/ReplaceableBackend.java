@@ -89,11 +89,11 @@ public final class ReplaceableBackend implements StorageBackend {
     public long sync() {
         try {
             long durable = current.sync();
-            home.keepRoom();
+            home.reserveSpace();
             return durable;
         } catch (StorageException e) {
             if (e.kind() == StorageException.Kind.FULL) {
-                home.giveRoom();
+                home.releaseReservedSpace();
             }
             throw e;
         }

@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
  * each chunk is encrypted with a key that exists only in memory. Closing deletes the file. Used by one thread.
  */
 final class ScratchFile implements DiskFile {
-    private static final int PIECE = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
     private static final String OWNER = "scratch";
 
     private final Disk disk;
     private final Path path;
     private final DiskFile file;
     private final @Nullable Seal seal;
-    private final List<Long> places = new ArrayList<>();
-    private final ByteBuffer filling = ByteBuffer.allocate(PIECE);
+    private final List<Long> offsets = new ArrayList<>();
+    private final ByteBuffer filling = ByteBuffer.allocate(CHUNK_BYTES);
     private long written;
     private long size;
     private long loadedNumber = -1;
@@ -36,7 +36,7 @@ final class ScratchFile implements DiskFile {
         disk.delete(path);
         this.file = disk.open(path);
         this.seal = disk.sealing().isOn() ? disk.sealing().create(OWNER) : null;
-        places.add(0L);
+        offsets.add(0L);
     }
 
     Path path() {
@@ -51,7 +51,7 @@ final class ScratchFile implements DiskFile {
             filling.put(bytes.slice(bytes.position(), length));
             bytes.position(bytes.position() + length);
             if (!filling.hasRemaining()) {
-                endPiece();
+                endChunk();
             }
         }
     }
@@ -59,22 +59,22 @@ final class ScratchFile implements DiskFile {
     /** Finishes writing, after which the file can be read. */
     void end() throws IOException {
         if (filling.position() > 0) {
-            endPiece();
+            endChunk();
         }
     }
 
-    private void endPiece() throws IOException {
+    private void endChunk() throws IOException {
         filling.flip();
-        ByteBuffer piece = filling;
+        ByteBuffer chunk = filling;
         if (seal != null) {
             byte[] plain = new byte[filling.remaining()];
             filling.get(plain);
-            piece = ByteBuffer.wrap(seal.seal(places.size() - 1L, plain));
+            chunk = ByteBuffer.wrap(seal.seal(offsets.size() - 1L, plain));
         }
-        int length = piece.remaining();
-        file.write(piece, written);
+        int length = chunk.remaining();
+        file.write(chunk, written);
         written += length;
-        places.add(written);
+        offsets.add(written);
         filling.clear();
     }
 
@@ -86,19 +86,19 @@ final class ScratchFile implements DiskFile {
         int before = target.remaining();
         long at = position;
         while (target.hasRemaining() && at < size) {
-            byte[] piece = piece(seal, at / PIECE);
-            int from = (int) (at % PIECE);
-            int length = Math.min(target.remaining(), piece.length - from);
-            target.put(piece, from, length);
+            byte[] chunk = chunk(seal, at / CHUNK_BYTES);
+            int from = (int) (at % CHUNK_BYTES);
+            int length = Math.min(target.remaining(), chunk.length - from);
+            target.put(chunk, from, length);
             at += length;
         }
         return before - target.remaining();
     }
 
-    private byte[] piece(Seal key, long number) throws IOException {
+    private byte[] chunk(Seal key, long number) throws IOException {
         if (number != loadedNumber) {
-            long from = places.get((int) number);
-            ByteBuffer bytes = ByteBuffer.allocate((int) (places.get((int) number + 1) - from));
+            long from = offsets.get((int) number);
+            ByteBuffer bytes = ByteBuffer.allocate((int) (offsets.get((int) number + 1) - from));
             if (file.read(bytes, from) < bytes.capacity()) {
                 throw new IOException(path + ": the file is truncated");
             }

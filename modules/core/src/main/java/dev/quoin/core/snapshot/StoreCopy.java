@@ -21,7 +21,7 @@ public final class StoreCopy {
      */
     public static long copy(StorageBackend from, StorageBackend to) throws IOException {
         long index = from.appliedIndex();
-        FreshRows fresh = new FreshRows(to);
+        BulkRowWriter fresh = new BulkRowWriter(to);
         RowReader reader = new RowReader(fresh::put);
         try (OutgoingSnapshot rows =
                 new OutgoingSnapshot(new SnapshotMeta(index, 0, Membership.empty()), from.openView())) {

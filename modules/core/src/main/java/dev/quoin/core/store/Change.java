@@ -7,17 +7,17 @@ import org.jspecify.annotations.Nullable;
  * One change in the revision log. A row holds two changes if its revision put a key and then deleted it.
  *
  * @param row the row
- * @param overtaken the put if this is the first of two changes in the row, otherwise null
+ * @param deletedPut the put if this is the first of two changes in the row, otherwise null
  */
-public record Change(LogRow row, LogRow.@Nullable Overtaken overtaken) {
+public record Change(LogRow row, LogRow.@Nullable DeletedPut deletedPut) {
     /** Returns the position of the change within its revision. */
     public int sub() {
-        return overtaken == null ? row.sub() : overtaken.sub();
+        return deletedPut == null ? row.sub() : deletedPut.sub();
     }
 
     /** Returns true if the change deleted the key. */
     public boolean isDeletion() {
-        return overtaken == null && row.deletion();
+        return deletedPut == null && row.deletion();
     }
 
     /**
@@ -39,8 +39,8 @@ public record Change(LogRow row, LogRow.@Nullable Overtaken overtaken) {
     }
 
     private byte[] record(StoreView view) {
-        if (overtaken != null) {
-            return overtaken.record();
+        if (deletedPut != null) {
+            return deletedPut.record();
         }
         if (row.deletion()) {
             return KvRecord.encodeTombstone(row.key(), row.revision());

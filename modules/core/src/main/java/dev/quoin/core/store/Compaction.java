@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
  */
 public final class Compaction {
     private final Store store;
-    private final int rowsAStep;
+    private final int rowsPerStep;
     private final Clock clock;
     private long stepBegan;
     private long stepNanos;
@@ -25,12 +25,12 @@ public final class Compaction {
     private byte[] position = Keys.EMPTY;
     private long upTo;
     /** True if a process exit interrupted this scan, so that some versions may already be removed. */
-    private boolean isAgain;
+    private boolean isResumed;
 
-    /** Creates a compactor that processes {@code rowsAStep} revision log rows per step. */
-    public Compaction(Store store, int rowsAStep, Clock clock) {
+    /** Creates a compactor that processes {@code rowsPerStep} revision log rows per step. */
+    public Compaction(Store store, int rowsPerStep, Clock clock) {
         this.store = store;
-        this.rowsAStep = rowsAStep;
+        this.rowsPerStep = rowsPerStep;
         this.clock = clock;
         restart();
     }
@@ -38,7 +38,7 @@ public final class Compaction {
     private void restart() {
         generation = store.generation();
         position = LogRow.lowerBound(Math.max(0, store.compactedDone()));
-        isAgain = isPending();
+        isResumed = isPending();
     }
 
     /** Returns true if compacted versions remain to be removed. */
@@ -88,7 +88,7 @@ public final class Compaction {
             upTo = store.compacted();
             try (Cursor rows = txn.cursor(Tables.LOG, position, LogRow.lowerBound(upTo + 1))) {
                 boolean on = rows.first();
-                for (int seen = 0; on && seen < rowsAStep; seen++) {
+                for (int seen = 0; on && seen < rowsPerStep; seen++) {
                     LogRow row = LogRow.read(rows.key(), rows.value());
                     position = Keys.after(Keys.copy(rows.key()));
                     removeBefore(txn, row);
@@ -98,7 +98,7 @@ public final class Compaction {
                 if (!on) {
                     // The next compaction starts at this one's last revision, because deletions there were kept.
                     position = LogRow.lowerBound(upTo);
-                    isAgain = false;
+                    isResumed = false;
                 }
                 return !on;
             }
@@ -119,7 +119,7 @@ public final class Compaction {
         /** Removes a version. {@code recordBytes} is its length, or -1 if the log row does not record it. */
         private void remove(WriteTxn txn, byte[] key, long revision, int recordBytes) {
             byte[] history = HistoryKey.of(key, revision);
-            if (recordBytes >= 0 && !isAgain) {
+            if (recordBytes >= 0 && !isResumed) {
                 removedBytes += StoreSize.of(key.length, recordBytes);
             } else {
                 ByteBuffer version = txn.get(Tables.HISTORY, history);

@@ -55,7 +55,7 @@ final class KeyCount {
     private static long atHead(ReadView view, byte[] from, byte @Nullable [] to) {
         try (Cursor blocks = view.cursor(Tables.COUNT, null, null)) {
             boolean on = blocks.seek(BlockCounts.row(from));
-            if (!on || isBehind(BlockCounts.firstKey(blocks.key()), to)) {
+            if (!on || isAfter(BlockCounts.firstKey(blocks.key()), to)) {
                 return rows(view, Tables.HEAD, from, to);
             }
             byte[] whole = BlockCounts.firstKey(blocks.key());
@@ -64,7 +64,7 @@ final class KeyCount {
                 long inBlock = blocks.value().getLong(blocks.value().position());
                 byte[] first = BlockCounts.firstKey(blocks.key());
                 on = blocks.next();
-                if (to != null && (!on || isBehind(BlockCounts.firstKey(blocks.key()), to))) {
+                if (to != null && (!on || isAfter(BlockCounts.firstKey(blocks.key()), to))) {
                     return count + rows(view, Tables.HEAD, first, to);
                 }
                 count += inBlock;
@@ -75,7 +75,7 @@ final class KeyCount {
         }
     }
 
-    private static boolean isBehind(byte[] key, byte @Nullable [] to) {
+    private static boolean isAfter(byte[] key, byte @Nullable [] to) {
         return to != null && Arrays.compareUnsigned(key, to) > 0;
     }
 
@@ -93,8 +93,8 @@ final class KeyCount {
     }
 
     private static int change(LogRow row) {
-        LogRow.Overtaken overtaken = row.overtaken();
-        int before = overtaken != null && overtaken.creation() ? 1 : 0;
+        LogRow.DeletedPut deletedPut = row.deletedPut();
+        int before = deletedPut != null && deletedPut.creation() ? 1 : 0;
         return before + (row.deletion() ? -1 : row.creation() ? 1 : 0);
     }
 }

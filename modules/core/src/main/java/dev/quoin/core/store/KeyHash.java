@@ -27,7 +27,7 @@ public final class KeyHash {
     private final long revision;
     private final long compacted;
     private final BooleanSupplier stop;
-    private final boolean nothingLives;
+    private final boolean hasNoLiveKeys;
     private final CRC32C crc = new CRC32C();
     private final KvRecord fields = new KvRecord();
     /** The revision bump, until it has been added to the hash. */
@@ -41,7 +41,7 @@ public final class KeyHash {
         this.bump = RevisionBump.read(view.backend());
         try (KeyScan scan = view.scan(EVERYTHING, revision)) {
             // etcd counts a revision bump as a live key.
-            this.nothingLives = bump == RevisionBump.NONE && !scan.next();
+            this.hasNoLiveKeys = bump == RevisionBump.NONE && !scan.next();
         }
     }
 
@@ -57,31 +57,31 @@ public final class KeyHash {
     /**
      * Computes a hash.
      *
-     * @param asked the revision, or 0 for the current one
+     * @param requested the revision, or 0 for the current one
      * @throws RequestException if the revision is compacted or in the future
      */
-    public static Result of(StoreView view, long asked) {
-        return of(view, asked, () -> false);
+    public static Result of(StoreView view, long requested) {
+        return of(view, requested, () -> false);
     }
 
     /**
      * Computes a hash, and can be canceled.
      *
-     * @param asked the revision, or 0 for the current one
+     * @param requested the revision, or 0 for the current one
      * @param stop polled periodically
      * @throws Interrupted if {@code stop} returns true
      */
-    public static Result of(StoreView view, long asked, BooleanSupplier stop) {
+    public static Result of(StoreView view, long requested, BooleanSupplier stop) {
         if (stop.getAsBoolean()) {
             throw new Interrupted();
         }
-        if (asked < 0) {
+        if (requested < 0) {
             // As in etcd, a negative revision hashes no keys.
             CRC32C nothing = new CRC32C();
             nothing.update(BUCKET);
-            return new Result((int) nothing.getValue(), asked, view.compacted());
+            return new Result((int) nothing.getValue(), requested, view.compacted());
         }
-        KeyHash hash = new KeyHash(view, view.checkRevision(asked), stop);
+        KeyHash hash = new KeyHash(view, view.checkRevision(requested), stop);
         hash.addAll();
         return new Result((int) hash.crc.getValue(), hash.revision, hash.compacted);
     }
@@ -124,7 +124,7 @@ public final class KeyHash {
         if (row.revision() > compacted) {
             return true;
         }
-        return !row.deletion() && row.revision() == modRevisionAt(row.key(), nothingLives ? compacted : revision);
+        return !row.deletion() && row.revision() == modRevisionAt(row.key(), hasNoLiveKeys ? compacted : revision);
     }
 
     private long modRevisionAt(byte[] key, long atRevision) {
@@ -134,9 +134,9 @@ public final class KeyHash {
 
     private byte[] version(Change change) {
         LogRow row = change.row();
-        LogRow.Overtaken overtaken = change.overtaken();
-        if (overtaken != null) {
-            return overtaken.record();
+        LogRow.DeletedPut deletedPut = change.deletedPut();
+        if (deletedPut != null) {
+            return deletedPut.record();
         }
         if (row.deletion()) {
             return KvRecord.encodeTombstone(row.key(), 0);

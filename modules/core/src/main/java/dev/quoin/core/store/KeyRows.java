@@ -72,7 +72,7 @@ final class KeyRows {
         if (head == null) {
             row = LogRow.change(sub, true, 0);
         } else {
-            row = previous.modRevision() == revision ? overtaken(head) : superseded(head);
+            row = previous.modRevision() == revision ? deletedPut(head) : superseded(head);
             txn.delete(Tables.HEAD, key);
             counts.deleted(key);
             LeaseKeys.move(txn, key, previous.lease(), 0);
@@ -91,7 +91,7 @@ final class KeyRows {
      * Returns the log row for a key that was put and deleted in the same revision. Only watchers and hashes see the
      * put's version, so the deletion's row carries it and inherits its link to the previous version.
      */
-    private byte[] overtaken(byte[] head) {
+    private byte[] deletedPut(byte[] head) {
         addedBytes -= StoreSize.of(key.length, head.length);
         byte[] rowKey = LogRow.key(revision, key);
         ByteBuffer found = txn.get(Tables.LOG, rowKey);
@@ -99,8 +99,8 @@ final class KeyRows {
             throw new IllegalStateException("revision " + revision + " put a key but has no revision log row for it");
         }
         LogRow set = LogRow.read(ByteBuffer.wrap(rowKey), found);
-        LogRow.Overtaken overtaken = new LogRow.Overtaken(set.sub(), set.creation(), head);
-        return new LogRow(revision, key, sub, true, false, set.previous(), -1, overtaken).value();
+        LogRow.DeletedPut deletedPut = new LogRow.DeletedPut(set.sub(), set.creation(), head);
+        return new LogRow(revision, key, sub, true, false, set.previous(), -1, deletedPut).value();
     }
 
     /** Returns and resets the change in the store's {@linkplain StoreSize size}. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class KnownBlocks {
 
     private final TreeMap<byte[], Block> blocks = new TreeMap<>(Arrays::compareUnsigned);
-    private final int most;
+    private final int max;
 
     /** A run of adjacent keys. */
     static final class Block {
@@ -34,9 +34,9 @@ final class KnownBlocks {
         }
     }
 
-    /** Creates a cache of at most {@code most} blocks. */
-    KnownBlocks(int most) {
-        this.most = most;
+    /** Creates a cache of at most {@code max} blocks. */
+    KnownBlocks(int max) {
+        this.max = max;
     }
 
     /** Returns the block that contains a key, or null if it is not cached. */
@@ -47,10 +47,10 @@ final class KnownBlocks {
     }
 
     void add(Block block) {
-        if (blocks.size() >= most) {
+        if (blocks.size() >= max) {
             blocks.clear();
         }
-        if (most > 0) {
+        if (max > 0) {
             blocks.put(block.start, block);
         }
     }

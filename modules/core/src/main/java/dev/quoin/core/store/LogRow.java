@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param creation whether the key did not exist before
  * @param previous the revision of the superseded version, or 0 if there is none
  * @param previousBytes the length of that version's record, or -1 if unknown
- * @param overtaken the version that was put earlier in the same revision, or null
+ * @param deletedPut the version that was put earlier in the same revision, or null
  */
 public record LogRow(
         long revision,
@@ -29,11 +29,11 @@ public record LogRow(
         boolean creation,
         long previous,
         int previousBytes,
-        @Nullable Overtaken overtaken) {
+        @Nullable DeletedPut deletedPut) {
     private static final int DELETION = 1;
     private static final int CREATION = 2;
-    private static final int OVERTAKEN = 4;
-    private static final int OVERTAKEN_CREATION = 8;
+    private static final int DELETED_PUT = 4;
+    private static final int DELETED_PUT_CREATION = 8;
     /** Set if the length of the previous version follows its revision. */
     private static final int SIZED = 16;
 
@@ -44,7 +44,7 @@ public record LogRow(
      * @param creation whether the key did not exist before it
      * @param record the version
      */
-    public record Overtaken(int sub, boolean creation, byte[] record) {}
+    public record DeletedPut(int sub, boolean creation, byte[] record) {}
 
     /** Encodes a row key. */
     public static byte[] key(long revision, byte[] userKey) {
@@ -91,25 +91,25 @@ public record LogRow(
 
     /** Encodes the row value. */
     public byte[] value() {
-        if (overtaken == null && previousBytes >= 0) {
+        if (deletedPut == null && previousBytes >= 0) {
             return change(sub, deletion, previous, previousBytes);
         }
         byte[] plain = creation ? creation(sub) : change(sub, deletion, previous);
-        if (overtaken == null) {
+        if (deletedPut == null) {
             return plain;
         }
-        plain[0] |= (byte) (OVERTAKEN | (overtaken.creation() ? OVERTAKEN_CREATION : 0));
-        byte[] record = overtaken.record();
+        plain[0] |= (byte) (DELETED_PUT | (deletedPut.creation() ? DELETED_PUT_CREATION : 0));
+        byte[] record = deletedPut.record();
         return ByteBuffer.wrap(Arrays.copyOf(plain, plain.length + Integer.BYTES + record.length))
                 .position(plain.length)
-                .putInt(overtaken.sub())
+                .putInt(deletedPut.sub())
                 .put(record)
                 .array();
     }
 
-    /** Returns true if a row value carries an {@link Overtaken} version. */
-    public static boolean isOvertaken(ByteBuffer rowValue) {
-        return (rowValue.get(rowValue.position()) & OVERTAKEN) != 0;
+    /** Returns true if a row value carries an {@link DeletedPut} version. */
+    public static boolean hasDeletedPut(ByteBuffer rowValue) {
+        return (rowValue.get(rowValue.position()) & DELETED_PUT) != 0;
     }
 
     /** Reads a row. */
@@ -122,10 +122,10 @@ public record LogRow(
         boolean creation = (flags & CREATION) != 0;
         long previous = creation ? 0 : rest.getLong();
         int previousBytes = (flags & SIZED) == 0 ? -1 : rest.getInt();
-        Overtaken overtaken = (flags & OVERTAKEN) == 0
+        DeletedPut deletedPut = (flags & DELETED_PUT) == 0
                 ? null
-                : new Overtaken(rest.getInt(), (flags & OVERTAKEN_CREATION) != 0, Keys.copy(rest));
+                : new DeletedPut(rest.getInt(), (flags & DELETED_PUT_CREATION) != 0, Keys.copy(rest));
         return new LogRow(
-                revision(rowKey), key, sub, (flags & DELETION) != 0, creation, previous, previousBytes, overtaken);
+                revision(rowKey), key, sub, (flags & DELETION) != 0, creation, previous, previousBytes, deletedPut);
     }
 }

@@ -39,16 +39,16 @@ public final class RevisionChanges implements AutoCloseable {
     /** Adjacent rows with consecutive positions. */
     private static final class Run {
         final int sub;
-        final boolean overtaken;
+        final boolean deletedPut;
         /** The only row of the run, or null if the rows must be read again. */
         final @Nullable LogRow buffered;
 
         final byte[] firstKey;
         int length = 1;
 
-        Run(int sub, boolean overtaken, LogRow row, boolean buffer) {
+        Run(int sub, boolean deletedPut, LogRow row, boolean buffer) {
             this.sub = sub;
-            this.overtaken = overtaken;
+            this.deletedPut = deletedPut;
             this.buffered = buffer ? row : null;
             this.firstKey = row.key();
         }
@@ -86,9 +86,9 @@ public final class RevisionChanges implements AutoCloseable {
             LogRow row = LogRow.read(rows.key(), rows.value());
             bytes += ROW_OVERHEAD + rows.key().remaining() + rows.value().remaining();
             boolean buffer = bytes <= BUFFER_BYTES;
-            LogRow.Overtaken overtaken = row.overtaken();
-            if (overtaken != null) {
-                runs.add(new Run(overtaken.sub(), true, row, buffer));
+            LogRow.DeletedPut deletedPut = row.deletedPut();
+            if (deletedPut != null) {
+                runs.add(new Run(deletedPut.sub(), true, row, buffer));
             }
             if (last != null && last.buffered == null && last.sub + last.length == row.sub()) {
                 last.length++;
@@ -122,7 +122,7 @@ public final class RevisionChanges implements AutoCloseable {
             returned = 0;
             isPositioned = false;
         }
-        return new Change(row, run.overtaken ? row.overtaken() : null);
+        return new Change(row, run.deletedPut ? row.deletedPut() : null);
     }
 
     private LogRow read(StoreView view, Run run) {

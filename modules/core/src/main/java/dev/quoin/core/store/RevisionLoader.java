@@ -19,7 +19,7 @@ public final class RevisionLoader implements AutoCloseable {
     private long size;
     private final KvRecord after = new KvRecord();
     private WriteTxn txn;
-    private final KnownBlocks blocks = new KnownBlocks(Tuning.USUAL.knownBlocks());
+    private final KnownBlocks blocks = new KnownBlocks(Tuning.DEFAULT.knownBlocks());
     private BlockCounts counts;
     private KeyRows keys;
     private int batchBytes;

@@ -50,7 +50,7 @@ public final class RevisionReader implements AutoCloseable {
             return null;
         }
         long revision = LogRow.revision(rows.key());
-        List<Placed> found = new ArrayList<>();
+        List<OrderedEvent> found = new ArrayList<>();
         long bytes = 0;
         while (on && LogRow.revision(rows.key()) == revision) {
             if (bytes > maxBytes) {
@@ -59,21 +59,21 @@ public final class RevisionReader implements AutoCloseable {
             LogRow row = LogRow.read(rows.key(), rows.value());
             bytes += ROW_BYTES;
             if (wanted.test(row.key())) {
-                if (row.overtaken() != null) {
-                    bytes += collect(new Change(row, row.overtaken()), withPrevious, found);
+                if (row.deletedPut() != null) {
+                    bytes += collect(new Change(row, row.deletedPut()), withPrevious, found);
                 }
                 bytes += collect(new Change(row, null), withPrevious, found);
             }
             on = rows.next();
         }
-        found.sort(Comparator.comparingInt(Placed::sub));
-        return new RevisionEvents(revision, found.stream().map(Placed::event).toList());
+        found.sort(Comparator.comparingInt(OrderedEvent::sub));
+        return new RevisionEvents(revision, found.stream().map(OrderedEvent::event).toList());
     }
 
     /** Adds the event of a change, and returns its size in memory. */
-    private int collect(Change change, boolean withPrevious, List<Placed> found) {
+    private int collect(Change change, boolean withPrevious, List<OrderedEvent> found) {
         Event event = change.event(view, withPrevious);
-        found.add(new Placed(change.sub(), event));
+        found.add(new OrderedEvent(change.sub(), event));
         return event.footprint();
     }
 
@@ -83,5 +83,5 @@ public final class RevisionReader implements AutoCloseable {
         view.close();
     }
 
-    private record Placed(int sub, Event event) {}
+    private record OrderedEvent(int sub, Event event) {}
 }

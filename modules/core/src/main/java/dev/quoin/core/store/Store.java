@@ -67,7 +67,7 @@ public final class Store {
      * @throws StorageException if the tables have an unknown format
      */
     public static Store open(StorageBackend backend) {
-        return open(backend, Tuning.USUAL);
+        return open(backend, Tuning.DEFAULT);
     }
 
     /** Opens the store with a member's tuning. */

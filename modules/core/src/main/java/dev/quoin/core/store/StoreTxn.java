@@ -50,7 +50,7 @@ public final class StoreTxn extends StoreView {
     private List<Event> events = new ArrayList<>();
 
     /** The positions in {@link #events} by key, without the first event. */
-    private final Map<ByteBuffer, Integer> places = new HashMap<>();
+    private final Map<ByteBuffer, Integer> eventIndexes = new HashMap<>();
 
     private int changes;
     private boolean isLarge;
@@ -122,11 +122,11 @@ public final class StoreTxn extends StoreView {
     public byte @Nullable [] put(byte[] key, byte[] source, int valueFrom, int valueLength, long lease) {
         commitPartIfFull();
         byte[] before = headArray(key);
-        long makes = current + 1;
-        KvRecord previous = rows.change(makes, changes, key, before);
-        long created = previous == null ? makes : previous.createRevision();
+        long nextRevision = current + 1;
+        KvRecord previous = rows.change(nextRevision, changes, key, before);
+        long created = previous == null ? nextRevision : previous.createRevision();
         long version = previous == null ? 1 : previous.version() + 1;
-        byte[] record = KvRecord.encode(key, created, makes, version, source, valueFrom, valueLength, lease);
+        byte[] record = KvRecord.encode(key, created, nextRevision, version, source, valueFrom, valueLength, lease);
         rows.set(record, version, lease);
         remember(key, record);
         add(new Event(false, key, record, before), record.length + (before == null ? 0 : before.length));
@@ -148,15 +148,15 @@ public final class StoreTxn extends StoreView {
 
     private void delete(byte[] key, byte[] before) {
         commitPartIfFull();
-        long makes = current + 1;
-        KvRecord previous = rows.change(makes, changes, key, before);
+        long nextRevision = current + 1;
+        KvRecord previous = rows.change(nextRevision, changes, key, before);
         // Watchers get the version from before the revision.
-        byte[] outlived = !isLarge && previous != null && previous.modRevision() == makes
-                ? placed(key).previous()
+        byte[] beforeRevision = !isLarge && previous != null && previous.modRevision() == nextRevision
+                ? eventOf(key).previous()
                 : before;
         rows.delete();
         remember(key, null);
-        add(new Event(true, key, KvRecord.encodeTombstone(key, makes), outlived), before.length);
+        add(new Event(true, key, KvRecord.encodeTombstone(key, nextRevision), beforeRevision), before.length);
     }
 
     /**
@@ -240,8 +240,8 @@ public final class StoreTxn extends StoreView {
         lastHead = head;
     }
 
-    private Event placed(byte[] key) {
-        return events.get(places.getOrDefault(ByteBuffer.wrap(key), 0));
+    private Event eventOf(byte[] key) {
+        return events.get(eventIndexes.getOrDefault(ByteBuffer.wrap(key), 0));
     }
 
     private void add(Event event, int recordBytes) {
@@ -251,7 +251,7 @@ public final class StoreTxn extends StoreView {
             return;
         }
         if (!events.isEmpty()) {
-            places.put(ByteBuffer.wrap(event.key()), events.size());
+            eventIndexes.put(ByteBuffer.wrap(event.key()), events.size());
         }
         events.add(event);
     }
@@ -264,7 +264,7 @@ public final class StoreTxn extends StoreView {
         if (isFirstPart) {
             isLarge = true;
             events = new ArrayList<>();
-            places.clear();
+            eventIndexes.clear();
             UnfinishedRevision.mark(txn);
         }
         requestAddedBytes += rows.takeAddedBytes();
@@ -315,7 +315,7 @@ public final class StoreTxn extends StoreView {
         // Readers take a slower path until the last part is committed, so a large request fills the batch.
         batchBytes += isLarge ? partBytes + 1L : requestBytes;
         events = new ArrayList<>();
-        places.clear();
+        eventIndexes.clear();
         changes = 0;
         isLarge = false;
         requestAddedBytes = 0;

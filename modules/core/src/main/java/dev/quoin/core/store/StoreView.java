@@ -67,17 +67,17 @@ public class StoreView implements AutoCloseable {
      * @return the revision to read at, which is the current one for 0 and below
      * @throws RequestException if the revision is compacted or in the future
      */
-    public long checkRevision(long asked) {
-        if (asked <= 0) {
+    public long checkRevision(long requested) {
+        if (requested <= 0) {
             return revision();
         }
-        if (asked > revision()) {
+        if (requested > revision()) {
             throw new RequestException(EtcdError.FUTURE_REV);
         }
-        if (asked < compacted) {
+        if (requested < compacted) {
             throw new RequestException(EtcdError.COMPACTED);
         }
-        return asked;
+        return requested;
     }
 
     /** Returns the current version of a key, or null. The buffer is valid until the next call. */

@@ -21,7 +21,7 @@ import dev.quoin.api.host.Knobs;
 public record Tuning(
         int knownBlocks, int loopKeys, boolean shareViews, int sweepBytes, int compactionRest, int partBytes) {
     /** The default values, for tools that have no host to read them from. */
-    public static final Tuning USUAL = of((name, usual) -> usual);
+    public static final Tuning DEFAULT = of((name, defaultValue) -> defaultValue);
 
     /** Reads the knobs. */
     public static Tuning of(Knobs knobs) {

@@ -25,7 +25,7 @@ public final class AutoCompactor {
     private static final long MINUTE = 60_000_000_000L;
     private static final long HOUR = 60 * MINUTE;
     private static final long REVISION_INTERVAL = 5 * MINUTE;
-    private static final int LOOKS_A_PERIOD = 10;
+    private static final int SAMPLES_PER_PERIOD = 10;
 
     private final Agent agent;
     private final Clock clock;
@@ -56,7 +56,7 @@ public final class AutoCompactor {
             agent.offer(() -> {
                 lastSuccess = clock.nanoTime();
                 interval = options.period().toNanos();
-                goOn();
+                sampleAndSchedule();
             });
         } else if (options.revisions() > 0) {
             agent.schedule(REVISION_INTERVAL, this::byRevisions);
@@ -64,10 +64,10 @@ public final class AutoCompactor {
     }
 
     private long retryInterval() {
-        return Math.min(options.period().toNanos(), HOUR) / LOOKS_A_PERIOD;
+        return Math.min(options.period().toNanos(), HOUR) / SAMPLES_PER_PERIOD;
     }
 
-    private void goOn() {
+    private void sampleAndSchedule() {
         seen.addLast(store.revision());
         if (seen.size() > options.period().toNanos() / retryInterval() + 1) {
             seen.removeFirst();
@@ -79,11 +79,11 @@ public final class AutoCompactor {
         long revision = seen.getFirst();
         boolean due = clock.nanoTime() - lastSuccess >= interval && revision != lastRevision;
         if (!due || !leading.getAsBoolean()) {
-            goOn();
+            sampleAndSchedule();
             return;
         }
         interval = Math.min(options.period().toNanos(), HOUR);
-        compact(revision, "periodic", retryInterval(), this::goOn);
+        compact(revision, "periodic", retryInterval(), this::sampleAndSchedule);
     }
 
     private void byRevisions() {

@@ -15,9 +15,9 @@ import org.slf4j.LoggerFactory;
 public final class Compactor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final int INBOX = 1024;
-    private static final double NANOS_A_MILLI = 1e6;
+    private static final double NANOS_PER_MILLI = 1e6;
     /** Small enough that a step blocks writes for well under 1 ms. */
-    private static final int ROWS_A_STEP = 100;
+    private static final int ROWS_PER_STEP = 100;
 
     /** The store counts as busy for this many nanoseconds after a commit. */
     private static final long BUSY = 100_000_000L;
@@ -42,7 +42,7 @@ public final class Compactor implements AutoCloseable {
         this.lastCommit = clock.nanoTime() - BUSY;
         this.store = store;
         this.restFactor = restFactor;
-        this.compaction = new Compaction(store, ROWS_A_STEP, clock);
+        this.compaction = new Compaction(store, ROWS_PER_STEP, clock);
         Meters meters = host.meters();
         pauses = meters.histogram(
                 "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",
@@ -81,7 +81,7 @@ public final class Compactor implements AutoCloseable {
     public void storeReplaced() {
         agent.offer(() -> {
             step();
-            tell();
+            notifyWaiters();
             findSize();
         });
     }
@@ -90,7 +90,7 @@ public final class Compactor implements AutoCloseable {
     public void whenRemoved(long revision, Runnable task) {
         boolean accepted = agent.offer(() -> {
             waiting.add(new Waiting(revision, task));
-            tell();
+            notifyWaiters();
         });
         if (!accepted) {
             task.run();
@@ -103,10 +103,10 @@ public final class Compactor implements AutoCloseable {
                 steppingSince = clock.nanoTime();
             }
             boolean done = compaction.step();
-            pauses.observe(compaction.stepNanos() / NANOS_A_MILLI);
-            tell();
+            pauses.observe(compaction.stepNanos() / NANOS_PER_MILLI);
+            notifyWaiters();
             if (done) {
-                totals.observe((clock.nanoTime() - steppingSince) / NANOS_A_MILLI);
+                totals.observe((clock.nanoTime() - steppingSince) / NANOS_PER_MILLI);
                 steppingSince = -1;
                 long unixSeconds = clock.wallMillis() / 1000;
                 last.set((double) unixSeconds);
@@ -114,16 +114,16 @@ public final class Compactor implements AutoCloseable {
                         .addKeyValue("compact-revision", store.compactedDone())
                         .log("finished scheduled compaction");
             } else {
-                agent.schedule(rest(), this::step);
+                agent.schedule(pauseNanos(), this::step);
             }
         }
     }
 
-    private long rest() {
+    private long pauseNanos() {
         return clock.nanoTime() - lastCommit < BUSY ? restFactor * compaction.stepNanos() : 0;
     }
 
-    private void tell() {
+    private void notifyWaiters() {
         waiting.removeIf(one -> {
             boolean removed = store.compactedDone() >= one.revision;
             if (removed) {

@@ -9,7 +9,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.answer.Answers;
+import dev.quoin.core.answer.CallResponses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -52,20 +52,20 @@ public final class Defragmenter implements AutoCloseable {
     public void defragment(Call call, Supplier<MessageLite> response) {
         boolean first = await(failure -> {
             if (failure == null) {
-                Answers.send(call, response.get());
+                CallResponses.send(call, response.get());
             } else {
                 call.fail(StatusCode.UNKNOWN, String.valueOf(failure.getMessage()));
             }
         });
-        if (first && !worker.offer(this::turn)) {
+        if (first && !worker.offer(this::runOnce)) {
             // The inbox always has space for the one queued run, unless the node is stopping.
             call.fail(StatusCode.UNAVAILABLE, "etcdserver: server stopped");
         }
     }
 
     /** Registers a caller for the next run, and returns true if it is the first. */
-    private synchronized boolean await(Consumer<@Nullable StorageException> answer) {
-        waiting.add(answer);
+    private synchronized boolean await(Consumer<@Nullable StorageException> reply) {
+        waiting.add(reply);
         return waiting.size() == 1;
     }
 
@@ -75,10 +75,10 @@ public final class Defragmenter implements AutoCloseable {
         return served;
     }
 
-    private void turn() {
+    private void runOnce() {
         List<Consumer<@Nullable StorageException>> served = take();
         StorageException failure = reclaim();
-        served.forEach(answer -> answer.accept(failure));
+        served.forEach(reply -> reply.accept(failure));
     }
 
     /** Defragments the backend. Returns the exception if the disk is too full for that, otherwise null. */

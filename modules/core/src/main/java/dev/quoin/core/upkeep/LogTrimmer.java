@@ -18,20 +18,20 @@ public final class LogTrimmer implements AutoCloseable {
     private static final int INBOX = 16;
     private static final long TICK_NANOS = 100_000_000L;
     /** While nothing is applied, the check interval backs off to this many ticks. */
-    private static final int MOST_TICKS = 8;
+    private static final int MAX_TICKS = 8;
 
     private static final long PAUSE_ENDS_AT = 4;
 
     /**
      * On a nearly full volume, the data applied between syncs is limited to 1/16 of the free space, but to no less than
-     * {@link #LEAST_BYTES}. The sync then still fits, and the log can be compacted.
+     * {@link #MIN_BYTES}. The sync then still fits, and the log can be compacted.
      */
-    private static final long SHARE_OF_ROOM = 16;
+    private static final long FREE_SPACE_DIVISOR = 16;
 
-    private static final long LEAST_BYTES = 1 << 20;
+    private static final long MIN_BYTES = 1 << 20;
 
     /** The retry delay after a sync failed for lack of disk space. */
-    private static final long TRY_AGAIN = 500_000_000L;
+    private static final long RETRY_NANOS = 500_000_000L;
 
     private static final Logger LOG = LoggerFactory.getLogger(LogTrimmer.class);
 
@@ -87,7 +87,7 @@ public final class LogTrimmer implements AutoCloseable {
             sync();
         }
         long applied = backend.appliedIndex();
-        ticks = applied == seenIndex ? Math.min(2 * ticks, MOST_TICKS) : 1;
+        ticks = applied == seenIndex ? Math.min(2 * ticks, MAX_TICKS) : 1;
         seenIndex = applied;
         agent.schedule(ticks * TICK_NANOS, this::tick);
     }
@@ -125,15 +125,15 @@ public final class LogTrimmer implements AutoCloseable {
         long bytes = appliedBytes.getAsLong() - lastBytes;
         long nanos = host.clock().nanoTime() - lastSync;
         if (full) {
-            return nanos >= TRY_AGAIN;
+            return nanos >= RETRY_NANOS;
         }
-        long room = Math.min(backend.room(), consensus.room());
-        long mostBytes = Math.min(policy.syncBytes(), Math.max(LEAST_BYTES, room / SHARE_OF_ROOM));
-        if (nanos < policy.syncPause().toNanos() && bytes < PAUSE_ENDS_AT * mostBytes) {
+        long freeBytes = Math.min(backend.room(), consensus.room());
+        long maxBytes = Math.min(policy.syncBytes(), Math.max(MIN_BYTES, freeBytes / FREE_SPACE_DIVISOR));
+        if (nanos < policy.syncPause().toNanos() && bytes < PAUSE_ENDS_AT * maxBytes) {
             return false;
         }
         return behind >= policy.syncEntries()
-                || bytes >= mostBytes
+                || bytes >= maxBytes
                 || nanos >= policy.syncInterval().toNanos();
     }
 

@@ -53,16 +53,16 @@ public final class Quota {
     }
 
     /** Checks the space, and raises or clears the alarm. Called by one thread, several times a second. */
-    void look() {
-        lookAgain(() -> {});
+    void poll() {
+        recheck(() -> {});
     }
 
     /**
-     * Checks the space immediately after an operator's action. Called by the same thread as {@link #look}.
+     * Checks the space immediately after an operator's action. Called by the same thread as {@link #poll}.
      *
      * @param seen runs on any thread once the result applies to new requests
      */
-    void lookAgain(Runnable seen) {
+    void recheck(Runnable seen) {
         boolean full = volumes.areFull();
         long used = store.inUseBytes();
         boolean large = quotaBytes > 0 && used > quotaBytes;

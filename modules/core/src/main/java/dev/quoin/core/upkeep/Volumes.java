@@ -6,9 +6,9 @@ import dev.quoin.core.store.Store;
 /** Tracks whether the volumes of the store and the log can take more data. Used by one thread. */
 final class Volumes {
     /** A full volume accepts data again above this much free space, so that the state does not flap. */
-    private static final long GO_ON_BYTES = 16 << 20;
+    private static final long RESUME_BYTES = 16 << 20;
     /** The minimum threshold. A small store uses its own size as the threshold, so that a small volume can recover. */
-    private static final long LEAST_BYTES = 1 << 20;
+    private static final long MIN_BYTES = 1 << 20;
 
     private final Store store;
     private final ConsensusNode consensus;
@@ -23,9 +23,9 @@ final class Volumes {
 
     /** Checks the free space, and returns true if a volume is full. */
     boolean areFull() {
-        long room = Math.min(store.backend().room(), consensus.room());
-        long goOn = Math.clamp(store.inUseBytes(), LEAST_BYTES, GO_ON_BYTES);
-        isFull = syncs.isFull() || room <= (isFull ? goOn : 0);
+        long freeBytes = Math.min(store.backend().room(), consensus.room());
+        long resumeBytes = Math.clamp(store.inUseBytes(), MIN_BYTES, RESUME_BYTES);
+        isFull = syncs.isFull() || freeBytes <= (isFull ? resumeBytes : 0);
         return isFull;
     }
 }

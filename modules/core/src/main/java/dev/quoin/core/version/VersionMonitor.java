@@ -39,7 +39,7 @@ public final class VersionMonitor {
     /** The tick interval with no version and no leader. A new member cannot serve clients until it has both. */
     private static final long AT_ONCE = SECOND / 500;
     /** The maximum wait for RPCs or a proposal. Both time out earlier. */
-    private static final long PATIENCE = 30 * SECOND;
+    private static final long TIMEOUT_NANOS = 30 * SECOND;
 
     private final Agent agent;
     private final Clock clock;
@@ -54,7 +54,7 @@ public final class VersionMonitor {
     private long busyUntil;
 
     private long begun;
-    private String toldDowngrade = "";
+    private String loggedDowngrade = "";
 
     /** Creates a monitor that is not yet started. */
     public VersionMonitor(
@@ -104,26 +104,26 @@ public final class VersionMonitor {
         if (agreed.version != null) {
             gauge.show(agreed.version);
         }
-        tellOfDowngrade(agreed.downgrade);
+        warnOfDowngrade(agreed.downgrade);
         ConsensusStatus status = consensus.status();
         agent.schedule(agreed.version != null ? EVERY : status.leaderId() == 0 ? AT_ONCE : SOON, this::tick);
-        boolean asks = status.leader() || status.leaderId() != 0 && agreed.version != null && !rules.areNewest();
-        if (asks && clock.nanoTime() - busyUntil >= 0) {
-            busyUntil = clock.nanoTime() + PATIENCE;
+        boolean shouldQuery = status.leader() || status.leaderId() != 0 && agreed.version != null && !rules.areNewest();
+        if (shouldQuery && clock.nanoTime() - busyUntil >= 0) {
+            busyUntil = clock.nanoTime() + TIMEOUT_NANOS;
             Map<Long, List<URI>> others = PeerDirectory.others(store, info.id());
-            VersionRound.ask(
+            VersionRound.query(
                     peers,
                     others,
                     info.apiVersion(),
-                    versions -> agent.offer(() -> answered(versions, versions.size() == others.size())));
+                    versions -> agent.offer(() -> onResponse(versions, versions.size() == others.size())));
         }
     }
 
     /** Warns of a downgrade. Quoin cannot be downgraded, so this member must leave before the downgrade can finish. */
-    private void tellOfDowngrade(@Nullable String target) {
-        String news = target == null ? "" : target;
-        if (!news.equals(toldDowngrade)) {
-            toldDowngrade = news;
+    private void warnOfDowngrade(@Nullable String target) {
+        String updated = target == null ? "" : target;
+        if (!updated.equals(loggedDowngrade)) {
+            loggedDowngrade = updated;
             if (target != null) {
                 LOG.atWarn()
                         .addKeyValue("target-version", target)
@@ -134,16 +134,16 @@ public final class VersionMonitor {
         }
     }
 
-    private void answered(Map<Long, MemberVersion> others, boolean all) {
+    private void onResponse(Map<Long, MemberVersion> others, boolean all) {
         busyUntil = clock.nanoTime();
         ConsensusStatus status = consensus.status();
         String lowest = all ? lowest(others) : null;
         Agreed agreed = agreed();
-        boolean raises = bearsAgreed(agreed.version, lowest)
+        boolean raises = allSupportAgreed(agreed.version, lowest)
                 && !rules.areNewest()
                 && others.values().stream().allMatch(MemberVersion::understandsNewestRules);
         if (status.leader()) {
-            boolean behind = bearsAgreed(agreed.version, lowest)
+            boolean behind = allSupportAgreed(agreed.version, lowest)
                     && others.values().stream().anyMatch(other -> other.isBehind(agreed.version));
             decide(agreed, lowest, raises, behind);
         } else if (raises && agreed.version != null && isLedByEtcd(others, status.leaderId()) && isFirst(others)) {
@@ -155,7 +155,7 @@ public final class VersionMonitor {
      * Returns true if the agreed version can safely be proposed again. An older etcd member, such as one that joined
      * during a rollback from Quoin, would exit on it.
      */
-    private static boolean bearsAgreed(@Nullable String agreed, @Nullable String lowest) {
+    private static boolean allSupportAgreed(@Nullable String agreed, @Nullable String lowest) {
         return lowest != null && (agreed == null || !ClusterVersion.isAbove(agreed, lowest));
     }
 
@@ -184,14 +184,14 @@ public final class VersionMonitor {
         }
         String next = ClusterVersion.next(agreed.version, lowest, agreed.downgrade);
         if (next != null) {
-            tell(agreed.version, next);
+            logVersionChange(agreed.version, next);
             propose(next, raises);
         } else if ((raises || behind) && agreed.version != null) {
             propose(agreed.version, raises);
         }
     }
 
-    private static void tell(@Nullable String agreed, String next) {
+    private static void logVersionChange(@Nullable String agreed, String next) {
         if (agreed == null) {
             LOG.atInfo().addKeyValue("cluster-version", next).log("setting up initial cluster version");
         } else {
@@ -200,7 +200,7 @@ public final class VersionMonitor {
     }
 
     private void propose(String version, boolean raises) {
-        busyUntil = clock.nanoTime() + PATIENCE;
+        busyUntil = clock.nanoTime() + TIMEOUT_NANOS;
         ClusterVersionSetRequest request =
                 ClusterVersionSetRequest.newBuilder().setVer(version).build();
         proposer.propose(

@@ -17,7 +17,7 @@ final class VersionRound {
     private final PeerTransport peers;
     private final String ownVersion;
     private final Consumer<Map<Long, MemberVersion>> done;
-    private final Map<Long, MemberVersion> answers = new HashMap<>();
+    private final Map<Long, MemberVersion> replies = new HashMap<>();
     private int open;
 
     private VersionRound(PeerTransport peers, String ownVersion, int open, Consumer<Map<Long, MemberVersion>> done) {
@@ -33,7 +33,7 @@ final class VersionRound {
      * @param ownVersion this member's API version, which is assumed for early members that lack the RPC
      * @param done receives the versions by member ID, on any thread
      */
-    static void ask(
+    static void query(
             PeerTransport peers,
             Map<Long, List<URI>> others,
             String ownVersion,
@@ -43,41 +43,41 @@ final class VersionRound {
             return;
         }
         VersionRound round = new VersionRound(peers, ownVersion, others.size(), done);
-        others.forEach((member, urls) -> round.ask(member, urls, 0));
+        others.forEach((member, urls) -> round.query(member, urls, 0));
     }
 
-    private void ask(long member, List<URI> urls, int at) {
+    private void query(long member, List<URI> urls, int at) {
         if (at == urls.size()) {
-            answered(member, null);
+            onResponse(member, null);
             return;
         }
         peers.call(urls.get(at), VersionRpc.METHOD, new byte[0], new Completion<>() {
             @Override
-            public void done(byte[] answer) {
-                answered(member, MemberVersion.read(answer));
+            public void done(byte[] reply) {
+                onResponse(member, MemberVersion.read(reply));
             }
 
             @Override
             public void failed(ClusterException cause) {
                 if (VersionRpc.isUnknown(cause)) {
-                    answered(member, MemberVersion.early(ownVersion));
+                    onResponse(member, MemberVersion.early(ownVersion));
                 } else {
-                    ask(member, urls, at + 1);
+                    query(member, urls, at + 1);
                 }
             }
         });
     }
 
-    private void answered(long member, @Nullable MemberVersion version) {
+    private void onResponse(long member, @Nullable MemberVersion version) {
         boolean last;
         synchronized (this) {
             if (version != null) {
-                answers.put(member, version);
+                replies.put(member, version);
             }
             last = --open == 0;
         }
         if (last) {
-            done.accept(answers);
+            done.accept(replies);
         }
     }
 }

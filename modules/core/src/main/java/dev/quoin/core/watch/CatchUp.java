@@ -20,7 +20,7 @@ final class CatchUp {
 
     private final Ring ring;
     private final Watchers watchers;
-    private final Outlet outlet;
+    private final WatchSender outlet;
     private final WatchLimits limits;
     private final LogReader log;
     private final LargeRevisionSender large;
@@ -39,7 +39,7 @@ final class CatchUp {
     CatchUp(
             Ring ring,
             Watchers watchers,
-            Outlet outlet,
+            WatchSender outlet,
             WatchLimits limits,
             LogReader log,
             LargeRevisionSender large,
@@ -106,7 +106,7 @@ final class CatchUp {
         CatchUpBatch batch = gather(far);
         if (batch != null) {
             reading = batch;
-            Interest interest = new Interest(batch.members());
+            WatchedKeys interest = new WatchedKeys(batch.members());
             boolean previous = batch.wantsPrevious();
             // The inbox refuses the task only when the hub is closing.
             logAgent.offer(() -> {
@@ -170,18 +170,18 @@ final class CatchUp {
         List<Event> events = revision.events();
         for (int i = 0; i < events.size(); i++) {
             byte[] key = events.get(i).key();
-            int place = i;
+            int eventIndex = i;
             if (batch.ranges().size() > FEW) {
                 watchers.index().find(key, list -> {
                     if (batch.ranges().contains(list)) {
-                        selections.add(list, revision, place);
+                        selections.add(list, revision, eventIndex);
                     }
                 });
                 continue;
             }
             for (WatcherList list : batch.ranges()) {
                 if (!list.isEmpty() && list.get(0).range().contains(key)) {
-                    selections.add(list, revision, place);
+                    selections.add(list, revision, eventIndex);
                 }
             }
         }

@@ -17,7 +17,7 @@ final class Delivery {
     private final SharedRevision[] revisions;
     private final int[] events;
     private final int size;
-    private @Nullable List<Piece> pieces;
+    private @Nullable List<EventChunk> chunks;
     private long compacted;
 
     /**
@@ -28,7 +28,7 @@ final class Delivery {
      * @param bytes the size of all its events as fields of a response
      * @param parts the encoded events, which are shared and must be duplicated before sending
      */
-    record Piece(int from, int to, long bytes, List<ByteBuffer> parts) {}
+    record EventChunk(int from, int to, long bytes, List<ByteBuffer> parts) {}
 
     /** Creates a delivery that starts at index {@code from} of the selection. */
     Delivery(int from, Watcher.Options options, SharedRevision[] revisions, int[] events, int size) {
@@ -40,8 +40,8 @@ final class Delivery {
     }
 
     /** Returns true if this delivery also serves a watch with these options that starts at this index. */
-    boolean suits(int place, Watcher.Options other) {
-        return from == place && options.selectsAs(other);
+    boolean suits(int start, Watcher.Options other) {
+        return from == start && options.selectsAs(other);
     }
 
     int size() {
@@ -66,20 +66,20 @@ final class Delivery {
     }
 
     /** Splits the events into chunks of whole revisions, each of about {@code responseBytes}. */
-    List<Piece> pieces(long responseBytes, long compactedRevision) {
-        List<Piece> known = pieces;
+    List<EventChunk> chunks(long responseBytes, long compactedRevision) {
+        List<EventChunk> known = chunks;
         if (known == null || compacted != compactedRevision) {
             compacted = compactedRevision;
             known = new ArrayList<>(1);
             for (int at = 0; at < size; at = known.getLast().to()) {
-                known.add(piece(at, endOfPiece(at, responseBytes)));
+                known.add(chunk(at, endOfChunk(at, responseBytes)));
             }
-            pieces = known;
+            chunks = known;
         }
         return known;
     }
 
-    private int endOfPiece(int begin, long responseBytes) {
+    private int endOfChunk(int begin, long responseBytes) {
         long bytes = 0;
         int to = begin;
         while (to < size) {
@@ -94,7 +94,7 @@ final class Delivery {
     }
 
     /** Returns a subrange of the events as one chunk. */
-    Piece piece(int begin, int end) {
+    EventChunk chunk(int begin, int end) {
         List<ByteBuffer> parts = new ArrayList<>(1);
         long bytes = 0;
         int at = begin;
@@ -108,7 +108,7 @@ final class Delivery {
             bytes += length;
             at = next;
         }
-        return new Piece(begin, end, bytes, parts);
+        return new EventChunk(begin, end, bytes, parts);
     }
 
     private boolean isShort(int index) {

@@ -46,11 +46,11 @@ final class EventResponses {
      * @return false if a revision exceeds the maximum response size; the earlier responses have been sent
      */
     boolean send(Watcher watcher, Delivery delivery, long through) {
-        List<Delivery.Piece> pieces = delivery.pieces(limits.responseBytes(), compacted.getAsLong());
-        for (int i = 0; i < pieces.size(); i++) {
-            Delivery.Piece piece = pieces.get(i);
-            long revision = piece.to() == delivery.size() ? through : delivery.revision(piece.to() - 1);
-            if (!send(watcher, delivery, piece, revision)) {
+        List<Delivery.EventChunk> chunks = delivery.chunks(limits.responseBytes(), compacted.getAsLong());
+        for (int i = 0; i < chunks.size(); i++) {
+            Delivery.EventChunk chunk = chunks.get(i);
+            long revision = chunk.to() == delivery.size() ? through : delivery.revision(chunk.to() - 1);
+            if (!send(watcher, delivery, chunk, revision)) {
                 return false;
             }
         }
@@ -58,40 +58,40 @@ final class EventResponses {
         return true;
     }
 
-    private boolean send(Watcher watcher, Delivery delivery, Delivery.Piece piece, long revision) {
+    private boolean send(Watcher watcher, Delivery delivery, Delivery.EventChunk chunk, long revision) {
         WireBuffer before = responses.beforeEvents(watcher.id(), revision, false);
-        long size = before.size() + piece.bytes();
-        boolean several = piece.to() - piece.from() > 1;
+        long size = before.size() + chunk.bytes();
+        boolean several = chunk.to() - chunk.from() > 1;
         if (watcher.options().fragment() && size >= limits.fragmentBytes() && several) {
-            sendFragments(watcher, delivery, piece, revision);
+            sendFragments(watcher, delivery, chunk, revision);
         } else if (size > limits.maxResponseBytes()) {
             return false;
         } else {
-            sendOne(watcher, before, piece);
+            sendOne(watcher, before, chunk);
         }
         return true;
     }
 
-    private void sendFragments(Watcher watcher, Delivery delivery, Delivery.Piece piece, long revision) {
+    private void sendFragments(Watcher watcher, Delivery delivery, Delivery.EventChunk chunk, long revision) {
         int overhead = responses.beforeEvents(watcher.id(), revision, false).size() + FRAGMENT_SIZE;
-        int begin = piece.from();
-        while (begin < piece.to()) {
+        int begin = chunk.from();
+        while (begin < chunk.to()) {
             int end = begin + 1;
             long size = (long) overhead + delivery.encoded(begin).length;
-            while (end < piece.to() && size + delivery.encoded(end).length < limits.fragmentBytes()) {
+            while (end < chunk.to() && size + delivery.encoded(end).length < limits.fragmentBytes()) {
                 size += delivery.encoded(end++).length;
             }
-            WireBuffer before = responses.beforeEvents(watcher.id(), revision, end < piece.to());
-            sendOne(watcher, before, delivery.piece(begin, end));
+            WireBuffer before = responses.beforeEvents(watcher.id(), revision, end < chunk.to());
+            sendOne(watcher, before, delivery.chunk(begin, end));
             begin = end;
         }
     }
 
-    private static void sendOne(Watcher watcher, WireBuffer before, Delivery.Piece piece) {
+    private static void sendOne(Watcher watcher, WireBuffer before, Delivery.EventChunk chunk) {
         Call call = watcher.stream().call();
-        List<ByteBuffer> events = piece.parts();
-        boolean copied = events.size() == 1 && piece.bytes() < COPIED;
-        ByteBuffer first = call.allocate(before.size() + (copied ? (int) piece.bytes() : 0));
+        List<ByteBuffer> events = chunk.parts();
+        boolean copied = events.size() == 1 && chunk.bytes() < COPIED;
+        ByteBuffer first = call.allocate(before.size() + (copied ? (int) chunk.bytes() : 0));
         before.writeTo(first);
         if (copied) {
             call.send(first.put(events.getFirst().duplicate()).flip());

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class LargeRevisionSender {
     private final Store store;
     private final Watchers watchers;
-    private final Outlet outlet;
+    private final WatchSender outlet;
     private final Responses responses;
     private final WatchLimits limits;
     private final Agent logAgent;
@@ -72,7 +72,7 @@ final class LargeRevisionSender {
     LargeRevisionSender(
             Store store,
             Watchers watchers,
-            Outlet outlet,
+            WatchSender outlet,
             Responses responses,
             WatchLimits limits,
             Agent logAgent,

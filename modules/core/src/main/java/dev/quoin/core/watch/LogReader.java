@@ -40,7 +40,7 @@ final class LogReader {
             @Nullable String failure) {}
 
     /** Reads from a revision up to the limits of one turn. */
-    Page read(long from, Interest interest, boolean previous) {
+    Page read(long from, WatchedKeys interest, boolean previous) {
         try {
             return readPage(from, interest, previous);
         } catch (RuntimeException e) {
@@ -51,7 +51,7 @@ final class LogReader {
         }
     }
 
-    private Page readPage(long from, Interest interest, boolean previous) {
+    private Page readPage(long from, WatchedKeys interest, boolean previous) {
         StoreView view = store.openView();
         long compacted = view.compacted();
         try (RevisionReader reader = new RevisionReader(view, Math.max(from, compacted), limits.largeRevisionBytes())) {

@@ -23,7 +23,7 @@ final class Progress {
     private final Responses responses;
     private final Duration interval;
     private final RandomGenerator random;
-    private final Set<WatchStream> asking = new LinkedHashSet<>();
+    private final Set<WatchStream> requesting = new LinkedHashSet<>();
 
     Progress(Agent agent, Store store, Ring ring, Responses responses, Duration interval, RandomGenerator random) {
         this.agent = agent;
@@ -38,19 +38,19 @@ final class Progress {
      * Registers a progress request. One response serves all pending ones. As in etcd, a stream without watches gets no
      * response.
      */
-    void ask(WatchStream stream) {
+    void request(WatchStream stream) {
         stream.progressWantedAt = store.revision();
-        asking.add(stream);
+        requesting.add(stream);
     }
 
     /** Responds to the pending progress requests of streams whose watches are now up to date. */
     void turn() {
-        if (!asking.isEmpty()) {
-            asking.removeIf(this::isAnswered);
+        if (!requesting.isEmpty()) {
+            requesting.removeIf(this::tryRespond);
         }
     }
 
-    private boolean isAnswered(WatchStream stream) {
+    private boolean tryRespond(WatchStream stream) {
         if (stream.ended || stream.watchers.isEmpty()) {
             return true;
         }
@@ -72,14 +72,14 @@ final class Progress {
         stream.progressTimer = agent.schedule(nanos, () -> {
             if (!stream.ended && stream.progressWatches > 0) {
                 schedule(stream, nanos);
-                tell(stream);
+                notifyIdleWatches(stream);
             } else {
                 stream.progressTimer = null;
             }
         });
     }
 
-    private void tell(WatchStream stream) {
+    private void notifyIdleWatches(WatchStream stream) {
         long seen = ring.last();
         for (Watcher watcher : stream.watchers.values()) {
             if (watcher.options().progress()) {

@@ -17,7 +17,7 @@ final class Requests {
     private final WatchLimits limits;
     private final Watchers watchers;
     private final CatchUp catchUp;
-    private final Outlet outlet;
+    private final WatchSender outlet;
     private final Responses responses;
     private final Progress progress;
     private final WatchRules rules;
@@ -28,7 +28,7 @@ final class Requests {
             WatchLimits limits,
             Watchers watchers,
             CatchUp catchUp,
-            Outlet outlet,
+            WatchSender outlet,
             Responses responses,
             Progress progress,
             WatchRules rules) {
@@ -47,7 +47,7 @@ final class Requests {
         switch (request.getRequestUnionCase()) {
             case CREATE_REQUEST -> create(stream, request.getCreateRequest());
             case CANCEL_REQUEST -> cancel(stream, request.getCancelRequest().getWatchId());
-            case PROGRESS_REQUEST -> progress.ask(stream);
+            case PROGRESS_REQUEST -> progress.request(stream);
             case REQUESTUNION_NOT_SET -> {
                 // Ignore a request type from a newer protocol version, and keep the stream open.
             }

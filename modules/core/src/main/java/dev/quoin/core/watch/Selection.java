@@ -67,16 +67,16 @@ final class Selection {
 
     private Delivery select(int from, Watcher.Options options) {
         SharedRevision[] wanted = new SharedRevision[size - from];
-        int[] places = new int[size - from];
+        int[] eventIndexes = new int[size - from];
         int count = 0;
         for (int i = from; i < size; i++) {
             SharedRevision revision = Objects.requireNonNull(revisions[i]);
             if (options.wants(revision.events().get(events[i]).deletion())) {
                 wanted[count] = revision;
-                places[count++] = events[i];
+                eventIndexes[count++] = events[i];
             }
         }
-        return new Delivery(from, options, wanted, places, count);
+        return new Delivery(from, options, wanted, eventIndexes, count);
     }
 
     /** Empties the selection, and returns false if it is too large to reuse. */

@@ -32,7 +32,7 @@ public final class WatchHub implements AutoCloseable {
     /** A small inbox suffices, because the wake-up is the only task. */
     private static final int INBOX = 4;
     /** The maximum number of streams served per turn, so that the hub's other work is not starved. */
-    private static final int STREAMS_A_TURN = 1024;
+    private static final int STREAMS_PER_TURN = 1024;
     /** While no watch is behind, the ring keeps 1/16 of its byte limit. */
     private static final int IDLE_SHARE = 16;
 
@@ -40,7 +40,7 @@ public final class WatchHub implements AutoCloseable {
     private final Feed feed;
     private final Watchers watchers;
     private final Requests requests;
-    private final Live live;
+    private final LiveDispatcher live;
     private final LargeRevisionSender large;
     private final CatchUp catchUp;
     private final Progress progress;
@@ -73,13 +73,13 @@ public final class WatchHub implements AutoCloseable {
         watchers = new Watchers(store, feed, ring);
         Responses responses = new Responses(headers);
         events = new EventResponses(responses, limits, store::compacted);
-        Outlet outlet = new Outlet(store, watchers, responses, events);
+        WatchSender outlet = new WatchSender(store, watchers, responses, events);
         progress =
                 new Progress(agent, store, ring, responses, limits.progressInterval(), host.random("watch-progress"));
         LogReader log = new LogReader(store, limits);
         large = new LargeRevisionSender(store, watchers, outlet, responses, limits, logAgent, this::wake);
         catchUp = new CatchUp(ring, watchers, outlet, limits, log, large, logAgent, this::wake);
-        live = new Live(store, feed, ring, watchers, outlet, catchUp);
+        live = new LiveDispatcher(store, feed, ring, watchers, outlet, catchUp);
         requests = new Requests(store, ring, limits, watchers, catchUp, outlet, responses, progress, rules);
     }
 
@@ -179,7 +179,7 @@ public final class WatchHub implements AutoCloseable {
 
     private void serveSignals() {
         WatchStream stream;
-        for (int i = 0; i < STREAMS_A_TURN && (stream = signals.poll()) != null; i++) {
+        for (int i = 0; i < STREAMS_PER_TURN && (stream = signals.poll()) != null; i++) {
             stream.takeSignal();
             if (!stream.ended) {
                 serve(stream);

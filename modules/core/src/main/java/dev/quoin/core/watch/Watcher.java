@@ -34,7 +34,7 @@ final class Watcher {
     /** The watches with the same range. */
     WatcherList peers = WatcherList.NONE;
     /** The index in {@link #peers}. */
-    int place;
+    int listIndex;
     /** True if no event was sent during the current progress interval. */
     boolean progressDue = true;
     /** The catch-up batch that this watch is in, or null. */

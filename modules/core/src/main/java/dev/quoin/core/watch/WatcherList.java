@@ -32,14 +32,14 @@ final class WatcherList {
             items = Arrays.copyOf(items, size * 2);
         }
         watcher.peers = this;
-        watcher.place = size;
+        watcher.listIndex = size;
         items[size++] = watcher;
     }
 
     void remove(Watcher watcher) {
         Watcher last = get(--size);
-        items[watcher.place] = last;
-        last.place = watcher.place;
+        items[watcher.listIndex] = last;
+        last.listIndex = watcher.listIndex;
         items[size] = null;
     }
 }

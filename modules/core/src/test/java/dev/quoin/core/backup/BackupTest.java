@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that a store survives a round trip through etcd's snapshot format. */
 class BackupTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void restoredStoreEqualsOriginal() throws Exception {
@@ -38,7 +38,7 @@ class BackupTest {
                 made.change(30);
             }
             made.environment();
-            Path file = folder.resolve("snapshot-" + seed);
+            Path file = directory.resolve("snapshot-" + seed);
             write(made.store(), file);
             compare(made.store(), restored(file), seed % 4 == 1, "seed " + seed);
             hashes(made.store(), file, "seed " + seed);
@@ -52,8 +52,8 @@ class BackupTest {
         try (Backup backup = Backup.of(store);
                 FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             size = backup.size();
-            for (ByteBuffer piece = backup.next(); piece != null; piece = backup.next()) {
-                out.write(piece);
+            for (ByteBuffer chunk = backup.next(); chunk != null; chunk = backup.next()) {
+                out.write(chunk);
             }
         }
         byte[] content = Files.readAllBytes(file);
@@ -117,11 +117,11 @@ class BackupTest {
     private static void hashes(Store before, Path file, String seed) throws IOException {
         Store after = restored(file);
         try (StoreView here = before.openView();
-                StoreView there = after.openView();
+                StoreView existing = after.openView();
                 EtcdFile read = EtcdFile.open(file, Backup.TRAILER)) {
             for (long at = Math.max(1, here.compacted()); at <= here.revision(); at += 1 + at / 5) {
                 KeyHash.Result expected = KeyHash.of(here, at);
-                assertThat(KeyHash.of(there, at)).as(seed).isEqualTo(expected);
+                assertThat(KeyHash.of(existing, at)).as(seed).isEqualTo(expected);
                 assertThat(FileHash.of(read, at))
                         .as("%s at %d", seed, at)
                         .isEqualTo(new FileHash(expected.hash(), at, expected.compacted()));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that an invalid row is reported in one line that names the file, the bucket and the row. */
 class DamagedRowsTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private final SmallBucket keys = new SmallBucket(EtcdBuckets.KEY);
     private final SmallBucket meta = new SmallBucket(EtcdBuckets.META);
@@ -43,7 +43,7 @@ class DamagedRowsTest {
     }
 
     private void refused(String what, BucketSource... more) throws IOException {
-        Path file = folder.resolve("db");
+        Path file = directory.resolve("db");
         List<BucketSource> all = new ArrayList<>(List.of(more));
         all.addAll(List.of(keys, meta));
         try (BboltStream stream = new BboltStream(all);
@@ -52,8 +52,8 @@ class DamagedRowsTest {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE,
                         StandardOpenOption.TRUNCATE_EXISTING)) {
-            for (ByteBuffer piece = stream.next(); piece != null; piece = stream.next()) {
-                out.write(piece);
+            for (ByteBuffer chunk = stream.next(); chunk != null; chunk = stream.next()) {
+                out.write(chunk);
             }
         }
         assertThatThrownBy(() -> {

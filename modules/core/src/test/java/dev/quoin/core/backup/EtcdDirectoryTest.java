@@ -8,7 +8,7 @@ import dev.quoin.api.consensus.LoggedEntry;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.cluster.ClusterTable;
-import dev.quoin.core.cluster.LifeField;
+import dev.quoin.core.cluster.DirectoryIdField;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.etcd.files.bbolt.BboltException;
@@ -42,15 +42,15 @@ class EtcdDirectoryTest {
     private static final long MEMBER = 0xF00DL;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private Path snap;
     private Path wal;
 
     @BeforeEach
-    void folders() throws IOException {
-        snap = Files.createDirectories(folder.resolve("member").resolve("snap"));
-        wal = Files.createDirectories(folder.resolve("member").resolve("wal"));
+    void createDirectories() throws IOException {
+        snap = Files.createDirectories(directory.resolve("member").resolve("snap"));
+        wal = Files.createDirectories(directory.resolve("member").resolve("wal"));
     }
 
     private static void database(Path file, int entries) throws IOException {
@@ -60,9 +60,9 @@ class EtcdDirectoryTest {
     /**
      * Writes a database.
      *
-     * @param life the ID of the exported directory, or 0 for an etcd directory
+     * @param directoryId the ID of the exported directory, or 0 for an etcd directory
      */
-    private static void database(Path file, int entries, long life) throws IOException {
+    private static void database(Path file, int entries, long directoryId) throws IOException {
         RandomStore made = new RandomStore(entries);
         made.change(entries - 1);
         made.environment();
@@ -70,11 +70,11 @@ class EtcdDirectoryTest {
         try (StoreView view = pinned.view();
                 BboltStream stream =
                         new BboltStream(new EtcdView(view, new EtcdView.Position(pinned.appliedIndex(), 3), null)
-                                .lives(DirectoryLives.row(view.backend(), MEMBER, life))
+                                .directoryIds(DirectoryIds.row(view.backend(), MEMBER, directoryId))
                                 .buckets());
                 FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            for (ByteBuffer piece = stream.next(); piece != null; piece = stream.next()) {
-                out.write(piece);
+            for (ByteBuffer chunk = stream.next(); chunk != null; chunk = stream.next()) {
+                out.write(chunk);
             }
         }
     }
@@ -104,7 +104,7 @@ class EtcdDirectoryTest {
 
     /** Returns the term and index of the imported state, followed by those of the later entries. */
     private List<String> begins() throws IOException {
-        try (EtcdDirectory etcd = EtcdDirectory.open(folder, null)) {
+        try (EtcdDirectory etcd = EtcdDirectory.open(directory, null)) {
             LogSeed seed = Restored.takeOver(etcd, RandomStore.backend(), bytes -> {});
             List<String> found = new ArrayList<>();
             found.add(seed.state().term() + ":" + seed.state().index());
@@ -186,13 +186,13 @@ class EtcdDirectoryTest {
             log.snapshot(snapshot(RECEIVED, 5));
             log.state(committed(RECEIVED, 5));
         }
-        assertThatThrownBy(() -> EtcdDirectory.open(folder, null))
+        assertThatThrownBy(() -> EtcdDirectory.open(directory, null))
                 .isInstanceOf(BboltException.class)
                 .hasMessageContaining("has applied entries up to 20, expected 100 according to the WAL");
     }
 
     /** Returns the member's directory ID in the store, and in the only entry after the database's index. */
-    private List<Long> lives(long told) throws IOException {
+    private List<Long> directoryIds(long told) throws IOException {
         ClusterMemberAttrSetRequest request =
                 ClusterMemberAttrSetRequest.newBuilder().setMemberID(MEMBER).build();
         try (EtcdWalWriter log = log()) {
@@ -202,20 +202,20 @@ class EtcdDirectoryTest {
                     .setIndex(OWN + 1)
                     .setTerm(3)
                     .setData(InternalRaftRequest.newBuilder()
-                            .setClusterMemberAttrSet(told == 0 ? request : LifeField.with(request, told))
+                            .setClusterMemberAttrSet(told == 0 ? request : DirectoryIdField.with(request, told))
                             .build()
                             .toByteString())
                     .build());
             log.state(committed(OWN + 1, 3));
         }
         StorageBackend store = RandomStore.backend();
-        try (EtcdDirectory etcd = EtcdDirectory.open(folder, null)) {
+        try (EtcdDirectory etcd = EtcdDirectory.open(directory, null)) {
             LoggedEntry entry =
                     Restored.takeOver(etcd, store, bytes -> {}).entries().next();
             try (ReadView view = store.openView()) {
                 return List.of(
-                        ClusterTable.life(view, MEMBER),
-                        LifeField.of(InternalRaftRequest.parseFrom(entry.data()).getClusterMemberAttrSet()));
+                        ClusterTable.directoryId(view, MEMBER),
+                        DirectoryIdField.of(InternalRaftRequest.parseFrom(entry.data()).getClusterMemberAttrSet()));
             }
         }
     }
@@ -224,13 +224,13 @@ class EtcdDirectoryTest {
     @Test
     void reimportedMemberKeepsDirectoryId() throws IOException {
         database(snap.resolve("db"), OWN, 77);
-        assertThat(lives(0)).containsExactly(77L, 77L);
+        assertThat(directoryIds(0)).containsExactly(77L, 77L);
     }
 
     @Test
     void treatsDirectoryWithoutIdAsNew() throws IOException {
         database(snap.resolve("db"), OWN);
-        assertThat(lives(55)).containsExactly(0L, 0L);
+        assertThat(directoryIds(55)).containsExactly(0L, 0L);
     }
 
     /** A local snapshot is in the middle of the log, which continues after it. */

@@ -16,9 +16,9 @@ final class EtcdFixture {
     static void writeDatabase(Path file, BucketSource... buckets) throws IOException {
         try (BboltStream stream = new BboltStream(List.of(buckets));
                 FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            for (ByteBuffer piece = stream.next(); piece != null; piece = stream.next()) {
-                while (piece.hasRemaining()) {
-                    out.write(piece);
+            for (ByteBuffer chunk = stream.next(); chunk != null; chunk = stream.next()) {
+                while (chunk.hasRemaining()) {
+                    out.write(chunk);
                 }
             }
         }

@@ -37,7 +37,7 @@ class EtcdSnapshotTest {
     private final ReplaceableBackend member = new ReplaceableBackend(host, new Home());
 
     @BeforeEach
-    void createFolder() throws IOException {
+    void createDirectory() throws IOException {
         host.disk().createDirectories(FOLDER);
     }
 
@@ -71,7 +71,7 @@ class EtcdSnapshotTest {
                 }
             }
             try (StoreView view = after.openView()) {
-                assertThat(new StateRules(view.backend()).areEtcds()).isTrue();
+                assertThat(new StateRules(view.backend()).isEtcdCompatible()).isTrue();
             }
             assertThat(host.disk().exists(SCRATCH)).isFalse();
         }
@@ -111,10 +111,10 @@ class EtcdSnapshotTest {
 
     private static byte[] bytes(Store store) throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        ByteBuffer piece = ByteBuffer.allocate(10_007);
+        ByteBuffer chunk = ByteBuffer.allocate(10_007);
         try (SnapshotSource source = new OutgoingSnapshot(meta(store), store.openView()).forEtcd()) {
-            while (source.read(piece.clear()) >= 0) {
-                all.write(piece.array(), 0, piece.position());
+            while (source.read(chunk.clear()) >= 0) {
+                all.write(chunk.array(), 0, chunk.position());
             }
         }
         return all.toByteArray();

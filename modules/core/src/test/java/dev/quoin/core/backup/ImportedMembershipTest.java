@@ -52,7 +52,7 @@ class ImportedMembershipTest {
     private static final Set<Long> THREE = Set.of(1L, 2L, 3L);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final SmallBucket members = new SmallBucket(EtcdBuckets.MEMBERS);
     private final SmallBucket removed = new SmallBucket(EtcdBuckets.MEMBERS_REMOVED);
@@ -63,8 +63,8 @@ class ImportedMembershipTest {
 
     @BeforeEach
     void createDirectories() throws IOException {
-        snap = Files.createDirectories(folder.resolve("member").resolve("snap"));
-        wal = Files.createDirectories(folder.resolve("member").resolve("wal"));
+        snap = Files.createDirectories(directory.resolve("member").resolve("snap"));
+        wal = Files.createDirectories(directory.resolve("member").resolve("wal"));
     }
 
     /** The backup is of member 1 itself, or of a member on another machine. */
@@ -197,7 +197,7 @@ class ImportedMembershipTest {
             txn.commit(RESTORED);
         }
         EtcdExport.Owner owner = new EtcdExport.Owner(new MemberIdentity(2, 1), 0);
-        assertThatThrownBy(() -> EtcdExport.run(backend, new EmptyLog(), owner, folder, "3.5.0", (bytes, of) -> {}))
+        assertThatThrownBy(() -> EtcdExport.run(backend, new EmptyLog(), owner, directory, "3.5.0", (bytes, of) -> {}))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("Raft voters [1] differ from the voting members [1, 2, 3]");
     }
@@ -327,7 +327,7 @@ class ImportedMembershipTest {
 
     private LogSeed importAt(long consistentIndex) throws IOException {
         writeDatabase(consistentIndex);
-        try (EtcdDirectory etcd = EtcdDirectory.open(folder, null)) {
+        try (EtcdDirectory etcd = EtcdDirectory.open(directory, null)) {
             return Restored.takeOver(etcd, backend, bytes -> {});
         }
     }

@@ -25,7 +25,7 @@ class RevisionBumpTest {
     private static final long BUMPED = 1002;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private int files;
 
@@ -102,7 +102,7 @@ class RevisionBumpTest {
     }
 
     private Path write(SmallBucket keys, SmallBucket meta) throws IOException {
-        Path file = folder.resolve("db" + files++);
+        Path file = directory.resolve("db" + files++);
         EtcdFixture.writeDatabase(file, keys, meta);
         return file;
     }
@@ -148,7 +148,7 @@ class RevisionBumpTest {
     }
 
     private void assertBackup(Store store, SmallBucket expected) throws Exception {
-        Path file = folder.resolve("backup" + files++);
+        Path file = directory.resolve("backup" + files++);
         BackupTest.write(store, file);
         try (EtcdFile read = EtcdFile.open(file, Backup.TRAILER)) {
             assertThat(FileHash.of(read, 0).hash()).isEqualTo(hash(expected));

@@ -54,7 +54,7 @@ class V2RequestsTest {
     }
 
     private static InternalRaftRequest modern(ByteString data) throws InvalidProtocolBufferException {
-        return InternalRaftRequest.parseFrom(V2Requests.modern(data));
+        return InternalRaftRequest.parseFrom(V2Requests.toV3(data));
     }
 
     @Test
@@ -81,9 +81,9 @@ class V2RequestsTest {
 
     @Test
     void translatesOtherV2RequestsToEmptyEntries() throws InvalidProtocolBufferException {
-        assertThat(V2Requests.modern(v2("SYNC", "", ""))).isEqualTo(ByteString.EMPTY);
-        assertThat(V2Requests.modern(v2("PUT", "/1/key", "value"))).isEqualTo(ByteString.EMPTY);
-        assertThat(V2Requests.modern(nested(v2("QGET", "/1/key", "")))).isEqualTo(ByteString.EMPTY);
+        assertThat(V2Requests.toV3(v2("SYNC", "", ""))).isEqualTo(ByteString.EMPTY);
+        assertThat(V2Requests.toV3(v2("PUT", "/1/key", "value"))).isEqualTo(ByteString.EMPTY);
+        assertThat(V2Requests.toV3(nested(v2("QGET", "/1/key", "")))).isEqualTo(ByteString.EMPTY);
     }
 
     @Test
@@ -92,7 +92,7 @@ class V2RequestsTest {
                 .setPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")))
                 .build()
                 .toByteString();
-        assertThat(V2Requests.modern(put)).isSameAs(put);
-        assertThat(V2Requests.modern(ByteString.EMPTY)).isEqualTo(ByteString.EMPTY);
+        assertThat(V2Requests.toV3(put)).isSameAs(put);
+        assertThat(V2Requests.toV3(ByteString.EMPTY)).isEqualTo(ByteString.EMPTY);
     }
 }

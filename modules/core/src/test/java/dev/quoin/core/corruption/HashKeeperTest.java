@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
-import dev.quoin.core.corruption.HashAnswer.State;
+import dev.quoin.core.corruption.HashReply.State;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.Tables;
@@ -32,9 +32,9 @@ class HashKeeperTest {
     @Test
     void returnsHashAfterComputation() {
         HashPoint point = fill();
-        assertThat(hashes.ask(point).state()).isEqualTo(State.PENDING);
+        assertThat(hashes.query(point).state()).isEqualTo(State.PENDING);
         host.simulation().runUntilIdle();
-        assertThat(hashes.ask(point).state()).isEqualTo(State.KNOWN);
+        assertThat(hashes.query(point).state()).isEqualTo(State.KNOWN);
         assertThat(rowsRead).isGreaterThanOrEqualTo(KEYS);
     }
 
@@ -42,13 +42,13 @@ class HashKeeperTest {
     void abortsAndDiscardsHashOfReplacedState() {
         HashPoint point = fill();
         whileReading = hashes::storeReplaced;
-        hashes.ask(point);
+        hashes.query(point);
         host.simulation().runUntilIdle();
         assertThat(rowsRead).isBetween(1, KEYS / 2);
-        assertThat(hashes.ask(point).state()).isEqualTo(State.PENDING);
+        assertThat(hashes.query(point).state()).isEqualTo(State.PENDING);
         whileReading = () -> {};
         host.simulation().runUntilIdle();
-        assertThat(hashes.ask(point).state()).isEqualTo(State.KNOWN);
+        assertThat(hashes.query(point).state()).isEqualTo(State.KNOWN);
     }
 
     /** As in etcd, the hash covers the state before the compaction and stays available afterwards. */
@@ -63,11 +63,11 @@ class HashKeeperTest {
         host.simulation().runUntilIdle();
         HashPoint compaction = new HashPoint(at, before.compacted());
         assertThat(hashes.lastCompaction()).isEqualTo(compaction);
-        HashAnswer kept = hashes.ask(compaction);
+        HashReply kept = hashes.query(compaction);
         assertThat(kept.state()).isEqualTo(State.KNOWN);
 
         HashKeeper other = new HashKeeper(host, store);
-        assertThat(other.ask(compaction).state()).isEqualTo(State.GONE);
+        assertThat(other.query(compaction).state()).isEqualTo(State.GONE);
     }
 
     private HashPoint fill() {

@@ -31,11 +31,11 @@ class HashVerdictTest {
 
     @Test
     void treatsMalformedResponseAsSilent() {
-        assertThat(HashAnswer.decode(new HashAnswer(HashAnswer.State.KNOWN, -5).encode()))
-                .isEqualTo(new HashAnswer(HashAnswer.State.KNOWN, -5));
-        assertThat(HashAnswer.decode(new byte[0])).isEqualTo(HashAnswer.SILENT);
-        assertThat(HashAnswer.decode(new byte[] {3, 0, 0, 0, 0})).isEqualTo(HashAnswer.SILENT);
-        assertThat(HashAnswer.decode(new byte[] {-1, 0, 0, 0, 0})).isEqualTo(HashAnswer.SILENT);
+        assertThat(HashReply.decode(new HashReply(HashReply.State.KNOWN, -5).encode()))
+                .isEqualTo(new HashReply(HashReply.State.KNOWN, -5));
+        assertThat(HashReply.decode(new byte[0])).isEqualTo(HashReply.SILENT);
+        assertThat(HashReply.decode(new byte[] {3, 0, 0, 0, 0})).isEqualTo(HashReply.SILENT);
+        assertThat(HashReply.decode(new byte[] {-1, 0, 0, 0, 0})).isEqualTo(HashReply.SILENT);
         assertThat(HashPoint.decode(new HashPoint(5, -1).encode())).isEqualTo(new HashPoint(5, -1));
     }
 }

@@ -32,8 +32,8 @@ class InitialCheckTest {
 
     private final Simulation simulation = new Simulation(1);
     private final SimNetwork network = new SimNetwork(simulation);
-    private final Site starting = new Site(1);
-    private final Site peer = new Site(2);
+    private final CheckedMember starting = new CheckedMember(1);
+    private final CheckedMember peer = new CheckedMember(2);
 
     @Test
     void passesWithEqualDataEvenIfPeerIsAhead() {
@@ -82,21 +82,21 @@ class InitialCheckTest {
 
     /** Runs the check and returns the reason for a failure. */
     private Optional<String> check() {
-        List<Optional<String>> answers = new ArrayList<>();
-        starting.check(answers::add);
-        simulation.runUntil("checked", () -> !answers.isEmpty(), Duration.ofMinutes(1));
-        return answers.getFirst();
+        List<Optional<String>> replies = new ArrayList<>();
+        starting.check(replies::add);
+        simulation.runUntil("checked", () -> !replies.isEmpty(), Duration.ofMinutes(1));
+        return replies.getFirst();
     }
 
     /** A member's store and peer transport. */
-    private final class Site {
+    private final class CheckedMember {
         private final long id;
         private final SimHost host;
         private final Store store;
         private final HashKeeper hashes;
         private final PeerHub peers;
 
-        Site(long id) {
+        CheckedMember(long id) {
             this.id = id;
             this.host = new SimHost(simulation, "m" + id);
             MemoryBackendProvider provider = new MemoryBackendProvider();
@@ -109,12 +109,12 @@ class InitialCheckTest {
         }
 
         void serve() {
-            hashes.answer(peers);
+            hashes.respond(peers);
             peers.start(new Silent());
         }
 
         void check(Consumer<Optional<String>> done) {
-            new InitialCheck(host, store, peers, hashes, id, TIMEOUT, wrong -> done.accept(Optional.ofNullable(wrong)))
+            new InitialCheck(host, store, peers, hashes, id, TIMEOUT, failure -> done.accept(Optional.ofNullable(failure)))
                     .begin();
         }
 
@@ -156,7 +156,7 @@ class InitialCheckTest {
         }
 
         @Override
-        public void called(String method, byte[] request, Completion<byte[]> answer) {
+        public void called(String method, byte[] request, Completion<byte[]> reply) {
             throw new UnsupportedOperationException("unexpected RPC: " + method);
         }
     }

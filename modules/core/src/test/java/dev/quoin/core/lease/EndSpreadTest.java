@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 
 /** Expiries never exceed the revocation rate, in whatever order leases arrive, and no lease expires early. */
 class EndSpreadTest {
-    private final EndSpread spread = new EndSpread();
+    private final ExpirySpreader spread = new ExpirySpreader();
 
     @Test
     void fewLeasesKeepTheirExpiry() {
-        for (int i = 0; i < EndSpread.FEW; i++) {
-            assertThat(spread.place(7 * Pace.SECOND)).isEqualTo(7 * Pace.SECOND);
+        for (int i = 0; i < ExpirySpreader.FEW; i++) {
+            assertThat(spread.assignExpiry(7 * LeaseTiming.SECOND)).isEqualTo(7 * LeaseTiming.SECOND);
         }
-        assertThat(spread.place(7 * Pace.SECOND)).isGreaterThan(7 * Pace.SECOND);
+        assertThat(spread.assignExpiry(7 * LeaseTiming.SECOND)).isGreaterThan(7 * LeaseTiming.SECOND);
     }
 
     @Test
@@ -26,11 +26,11 @@ class EndSpreadTest {
         int leases = 1_000_000;
         List<Long> ends = new ArrayList<>();
         for (int i = 0; i < leases; i++) {
-            ends.add(spread.place(60 * Pace.SECOND + 17));
+            ends.add(spread.assignExpiry(60 * LeaseTiming.SECOND + 17));
         }
-        assertThat(countsBySecond(ends).values()).allMatch(count -> count <= EndSpread.FEW);
-        long last = ends.stream().mapToLong(Long::longValue).max().orElseThrow() / Pace.SECOND;
-        assertThat(last).isBetween(60L, 60L + leases / EndSpread.MOST_A_SECOND);
+        assertThat(countsBySecond(ends).values()).allMatch(count -> count <= ExpirySpreader.FEW);
+        long last = ends.stream().mapToLong(Long::longValue).max().orElseThrow() / LeaseTiming.SECOND;
+        assertThat(last).isBetween(60L, 60L + leases / ExpirySpreader.MAX_PER_SECOND);
     }
 
     @Test
@@ -38,17 +38,17 @@ class EndSpreadTest {
         Random random = new Random(1);
         List<Long> ends = new ArrayList<>();
         for (int i = 0; i < 100_000; i++) {
-            long end = random.nextInt(150) * Pace.SECOND + random.nextInt(1_000_000_000);
-            long placed = spread.place(end);
+            long end = random.nextInt(150) * LeaseTiming.SECOND + random.nextInt(1_000_000_000);
+            long placed = spread.assignExpiry(end);
             assertThat(placed).isGreaterThanOrEqualTo(end);
-            if (i >= EndSpread.FEW) {
+            if (i >= ExpirySpreader.FEW) {
                 ends.add(placed);
             }
         }
-        assertThat(countsBySecond(ends).values()).allMatch(count -> count <= EndSpread.MOST_A_SECOND);
+        assertThat(countsBySecond(ends).values()).allMatch(count -> count <= ExpirySpreader.MAX_PER_SECOND);
     }
 
     private static Map<Long, Long> countsBySecond(List<Long> ends) {
-        return ends.stream().collect(Collectors.groupingBy(end -> end / Pace.SECOND, Collectors.counting()));
+        return ends.stream().collect(Collectors.groupingBy(end -> end / LeaseTiming.SECOND, Collectors.counting()));
     }
 }

@@ -70,12 +70,12 @@ class LeaderChangeTest {
         grant(7, 2);
         log.refusal = EtcdError.CORRUPT;
         run(10);
-        List<Object> answers = renew(7);
-        assertThat(answers).isEmpty();
+        List<Object> replies = renew(7);
+        assertThat(replies).isEmpty();
         log.refusal = null;
         run(5);
         assertThat(log.revoked).containsExactly(7L);
-        assertThat(answers).containsExactly(0L);
+        assertThat(replies).containsExactly(0L);
     }
 
     @Test
@@ -84,9 +84,9 @@ class LeaderChangeTest {
         grant(7, 2);
         log.refusal = EtcdError.CORRUPT;
         run(10);
-        List<Object> answers = renew(7);
+        List<Object> replies = renew(7);
         leader.leading(false);
-        assertThat(answers).hasSize(1);
+        assertThat(replies).hasSize(1);
     }
 
     @Test
@@ -95,10 +95,10 @@ class LeaderChangeTest {
         grant(7, HOUR);
         run(400);
         assertThat(row(7).remainingSeconds()).isEqualTo(HOUR - 300);
-        List<Object> answers = renew(7);
-        assertThat(answers).isEmpty();
+        List<Object> replies = renew(7);
+        assertThat(replies).isEmpty();
         run(1);
-        assertThat(answers).containsExactly(HOUR);
+        assertThat(replies).containsExactly(HOUR);
         assertThat(row(7).remainingSeconds()).isZero();
         elect();
         assertThat(leader.secondsLeft(7)).isBetween(HOUR, HOUR + EXTENSION.toSeconds());
@@ -123,9 +123,9 @@ class LeaderChangeTest {
         assertThat(renew(7)).containsExactly(EtcdError.NO_LEADER);
         assertThat(leader.secondsLeft(7)).isBetween(HOUR - 401, HOUR - 399);
         log.refusal = null;
-        List<Object> answers = renew(7);
+        List<Object> replies = renew(7);
         run(1);
-        assertThat(answers).containsExactly(HOUR);
+        assertThat(replies).containsExactly(HOUR);
     }
 
     @Test
@@ -136,9 +136,9 @@ class LeaderChangeTest {
         run(301);
         log.refusal = null;
         int before = log.notes;
-        List<Object> answers = renew(7);
+        List<Object> replies = renew(7);
         run(1);
-        assertThat(answers).containsExactly(HOUR);
+        assertThat(replies).containsExactly(HOUR);
         assertThat(log.notes).isEqualTo(before + 1);
     }
 
@@ -208,9 +208,9 @@ class LeaderChangeTest {
     }
 
     private List<Object> renew(long id) {
-        List<Object> answers = new ArrayList<>();
-        leader.renew(id, answers::add, answers::add);
-        return answers;
+        List<Object> replies = new ArrayList<>();
+        leader.renew(id, replies::add, replies::add);
+        return replies;
     }
 
     private void grant(long id, long ttl) {
@@ -265,11 +265,11 @@ class LeaderChangeTest {
         private int inTick;
 
         @Override
-        public void revoke(List<Ended> leases) {
+        public void revoke(List<Expired> leases) {
             agent.schedule(
                     DELAY,
                     () -> leases.forEach(lease -> {
-                        if (refusal == null && lease.stillEnded().getAsBoolean()) {
+                        if (refusal == null && lease.stillExpired().getAsBoolean()) {
                             apply(txn -> {
                                 writes.revoke(txn, lease.id());
                                 revoked.add(lease.id());

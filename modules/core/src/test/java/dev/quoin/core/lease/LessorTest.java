@@ -128,7 +128,7 @@ class LessorTest {
 
     @Test
     void expiresRemainingLeaseAfterManyOthersAreRevoked() {
-        int leases = 2 * PrimaryLessor.LEASES_A_STEP;
+        int leases = 2 * PrimaryLessor.LEASES_PER_STEP;
         StoreTxn grants = store.begin();
         for (int id = 1; id <= leases; id++) {
             writes.grant(grants, id, id == 1 ? 5 : 3600);
@@ -169,7 +169,7 @@ class LessorTest {
     /** Records revocations without applying them. */
     private final class RecordingProposals implements LeaseProposals {
         @Override
-        public void revoke(List<Ended> leases) {
+        public void revoke(List<Expired> leases) {
             leases.forEach(lease -> proposedRevocations.add(lease.id()));
         }
 

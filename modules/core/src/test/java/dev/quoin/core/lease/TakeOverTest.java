@@ -54,12 +54,12 @@ class TakeOverTest {
                         "all taken over",
                         () -> {
                             // Runs after every task, which adds at most one step's leases or one granted lease.
-                            assertThat(lessor.count() - before[0]).isBetween(0, PrimaryLessor.LEASES_A_STEP);
+                            assertThat(lessor.count() - before[0]).isBetween(0, PrimaryLessor.LEASES_PER_STEP);
                             before[0] = lessor.count();
                             return lessor.count() >= MANY;
                         },
                         Duration.ofSeconds(10));
-        assertThat(writtenAt.stream().distinct()).hasSizeGreaterThan(MANY / PrimaryLessor.LEASES_A_STEP / 4);
+        assertThat(writtenAt.stream().distinct()).hasSizeGreaterThan(MANY / PrimaryLessor.LEASES_PER_STEP / 4);
     }
 
     @Test
@@ -72,9 +72,9 @@ class TakeOverTest {
         for (int second = 0; second < seconds; second++) {
             int before = revocations.count;
             host.simulation().runFor(Duration.ofSeconds(1));
-            assertThat(revocations.count - before).isLessThanOrEqualTo(EndSpread.FEW);
+            assertThat(revocations.count - before).isLessThanOrEqualTo(ExpirySpreader.FEW);
         }
-        assertThat(revocations.count).isBetween((seconds - 2) * EndSpread.MOST_A_SECOND, seconds * EndSpread.FEW);
+        assertThat(revocations.count).isBetween((seconds - 2) * ExpirySpreader.MAX_PER_SECOND, seconds * ExpirySpreader.FEW);
     }
 
     @Test
@@ -161,9 +161,9 @@ class TakeOverTest {
         private int count;
 
         @Override
-        public void revoke(List<Ended> leases) {
-            for (Ended lease : leases) {
-                if (lease.stillEnded().getAsBoolean()) {
+        public void revoke(List<Expired> leases) {
+            for (Expired lease : leases) {
+                if (lease.stillExpired().getAsBoolean()) {
                     count++;
                     apply(txn -> writes.revoke(txn, lease.id()));
                 }

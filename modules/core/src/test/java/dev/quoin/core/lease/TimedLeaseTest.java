@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Tests renewals by threads that were delayed after reading the clock. */
 class TimedLeaseTest {
     private static final long TTL = 2;
-    private static final long END = 1000 * Pace.SECOND;
+    private static final long END = 1000 * LeaseTiming.SECOND;
 
     private final TimedLease lease = new TimedLease(new LeaseTable.Row(7, TTL, 0), END);
 
@@ -16,7 +16,7 @@ class TimedLeaseTest {
     void staleClockReadingCannotRenewExpiredLease() {
         assertThat(lease.end(END)).isTrue();
         assertThat(lease.renew(END - 1)).isEqualTo(Renewal.TOO_LATE);
-        assertThat(lease.endsAt()).isEqualTo(END);
+        assertThat(lease.expiresAt()).isEqualTo(END);
     }
 
     @Test

@@ -32,7 +32,7 @@ class AuditTest {
     @Test
     void auditsWritesFailuresAndMembershipChanges() {
         try (NodeFixture fixture = new NodeFixture(heard::add)) {
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.KV_PUT,
                     PutRequest.newBuilder().setKey(KEY).setValue(VALUE).build());
             fixture.call(EtcdMethods.KV_PUT, PutRequest.getDefaultInstance());
@@ -64,7 +64,7 @@ class AuditTest {
                 .addFailure(RequestOp.newBuilder().setRequestTxn(inner))
                 .build();
         try (NodeFixture fixture = new NodeFixture(heard::add)) {
-            fixture.ask(EtcdMethods.KV_TXN, txn);
+            fixture.callSuccessfully(EtcdMethods.KV_TXN, txn);
             assertThat(heard.stream().map(AuditTest::text)).containsExactly("anonymous KV/Txn [c, k, a..b] [] OK ");
         }
     }
@@ -78,7 +78,7 @@ class AuditTest {
                     RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key)));
         }
         try (NodeFixture fixture = new NodeFixture(heard::add)) {
-            fixture.ask(EtcdMethods.KV_TXN, txn.build());
+            fixture.callSuccessfully(EtcdMethods.KV_TXN, txn.build());
             AuditTargets targets = heard.getFirst().targets();
             assertThat(targets.ranges()).hasSizeLessThan(5).last().matches(AuditTargets.Range::cut);
             assertThat(targets.ranges().size() + targets.leftOut()).isEqualTo(100);

@@ -78,7 +78,7 @@ class AutoCompactionTest {
     }
 
     private static long put(NodeFixture fixture) throws Exception {
-        return PutResponse.parseFrom(fixture.ask(
+        return PutResponse.parseFrom(fixture.callSuccessfully(
                         EtcdMethods.KV_PUT,
                         PutRequest.newBuilder()
                                 .setKey(ByteString.copyFromUtf8("k"))
@@ -89,7 +89,7 @@ class AutoCompactionTest {
 
     private static long compacted(NodeFixture fixture) throws Exception {
         return HashKVResponse.parseFrom(
-                        fixture.ask(EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance()))
+                        fixture.callSuccessfully(EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance()))
                 .getCompactRevision();
     }
 }

@@ -20,8 +20,8 @@ class CallMetersTest {
     @Test
     void countsCallsByOutcome() {
         try (NodeFixture fixture = new NodeFixture()) {
-            fixture.node.calls().show();
-            fixture.ask(EtcdMethods.KV_PUT, PutRequest.newBuilder().setKey(KEY).build());
+            fixture.node.calls().register();
+            fixture.callSuccessfully(EtcdMethods.KV_PUT, PutRequest.newBuilder().setKey(KEY).build());
             fixture.call(EtcdMethods.KV_PUT, PutRequest.getDefaultInstance());
             assertThat(value(fixture, "grpc_server_started_total{" + PUT)).isEqualTo(2);
             assertThat(value(fixture, "grpc_server_msg_sent_total{" + PUT)).isEqualTo(1);
@@ -49,7 +49,7 @@ class CallMetersTest {
     @Test
     void countsStreamMessages() {
         try (NodeFixture fixture = new NodeFixture()) {
-            fixture.node.calls().show();
+            fixture.node.calls().register();
             RecordedCall watch = fixture.stream(
                     EtcdMethods.WATCH,
                     WatchRequest.newBuilder()

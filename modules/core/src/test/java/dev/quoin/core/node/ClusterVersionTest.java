@@ -6,14 +6,14 @@ import dev.quoin.api.storage.ReadView;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.ClusterVersion;
-import dev.quoin.core.node.NodeFixture.Place;
+import dev.quoin.core.node.NodeFixture.SimulatedHome;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a cluster that starts with an older etcd's data upgrades to the version that its members serve. */
 class ClusterVersionTest {
     private static void rises(String stored) {
-        Place place = new Place(txn -> ClusterTable.version(txn, stored));
-        try (NodeFixture fixture = new NodeFixture(FeatureOptions.DEFAULT, AuditHook.NONE, place)) {
+        SimulatedHome slot = new SimulatedHome(txn -> ClusterTable.version(txn, stored));
+        try (NodeFixture fixture = new NodeFixture(FeatureOptions.DEFAULT, AuditHook.NONE, slot)) {
             fixture.run("the cluster's version rises from " + stored, () -> {
                 try (ReadView view = fixture.backend().openView()) {
                     return "3.7.0".equals(ClusterTable.version(view));

@@ -35,14 +35,14 @@ class DefragmentationTest {
 
     @Test
     void waitingRequestsShareNextRun() {
-        RecordedCall first = ask();
-        RecordedCall beside = ask();
+        RecordedCall first = query();
+        RecordedCall beside = query();
         RecordedCall[] late = new RecordedCall[2];
         during = () -> {
             if (turns == 1) {
                 assertThat(first.status()).isNull();
-                late[0] = ask();
-                late[1] = ask();
+                late[0] = query();
+                late[1] = query();
             } else {
                 assertThat(beside.status()).isEqualTo(StatusCode.OK);
             }
@@ -58,13 +58,13 @@ class DefragmentationTest {
         during = () -> {
             throw new StorageException(StorageException.Kind.FULL, "data/000653.sst: No space left on device");
         };
-        RecordedCall call = ask();
+        RecordedCall call = query();
         host.simulation().runUntilIdle();
         assertThat(call.status()).isEqualTo(StatusCode.UNKNOWN);
         assertThat(call.text()).isEqualTo("data/000653.sst: No space left on device");
     }
 
-    private RecordedCall ask() {
+    private RecordedCall query() {
         RecordedCall call = new RecordedCall(EtcdMethods.MAINTENANCE_DEFRAGMENT.path(), loop::offer, Map.of());
         defragmenter.defragment(call, DefragmentResponse::getDefaultInstance);
         return call;

@@ -38,7 +38,7 @@ class EtcdCasesTest {
 
     @Test
     void defragmentReturnsEmptyMessage() {
-        assertThat(fixture.ask(EtcdMethods.MAINTENANCE_DEFRAGMENT, DefragmentRequest.getDefaultInstance()))
+        assertThat(fixture.callSuccessfully(EtcdMethods.MAINTENANCE_DEFRAGMENT, DefragmentRequest.getDefaultInstance()))
                 .isEqualTo(ByteString.EMPTY);
     }
 
@@ -98,9 +98,9 @@ class EtcdCasesTest {
         RequestOp delete = RequestOp.newBuilder()
                 .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(text("k")))
                 .build();
-        TxnResponse answer = TxnResponse.parseFrom(fixture.ask(
+        TxnResponse reply = TxnResponse.parseFrom(fixture.callSuccessfully(
                 EtcdMethods.KV_TXN, TxnRequest.newBuilder().addSuccess(delete).build()));
-        assertThat(answer.getResponses(0).getResponseDeleteRange().getHeader().getRevision())
+        assertThat(reply.getResponses(0).getResponseDeleteRange().getHeader().getRevision())
                 .isEqualTo(before + 1);
     }
 
@@ -119,7 +119,7 @@ class EtcdCasesTest {
         for (int i = 0; i < 9; i++) {
             put("k", "v" + i);
         }
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.KV_DELETE_RANGE,
                 DeleteRangeRequest.newBuilder().setKey(text("k")).build());
         long revision = get("k").getHeader().getRevision();
@@ -140,7 +140,7 @@ class EtcdCasesTest {
                 .setRangeEnd(text("z"))
                 .setSortTarget(RangeRequest.SortTarget.VALUE)
                 .build();
-        RangeResponse unary = RangeResponse.parseFrom(fixture.ask(EtcdMethods.KV_RANGE, request));
+        RangeResponse unary = RangeResponse.parseFrom(fixture.callSuccessfully(EtcdMethods.KV_RANGE, request));
         RecordedCall stream = fixture.stream(EtcdMethods.KV_RANGE_STREAM, request);
         fixture.run("the stream ends", () -> stream.status() != null);
         RangeResponse streamed =
@@ -178,7 +178,7 @@ class EtcdCasesTest {
     }
 
     private HashKVResponse hash(long revision) throws Exception {
-        return HashKVResponse.parseFrom(fixture.ask(
+        return HashKVResponse.parseFrom(fixture.callSuccessfully(
                 EtcdMethods.MAINTENANCE_HASH_KV,
                 HashKVRequest.newBuilder().setRevision(revision).build()));
     }
@@ -193,19 +193,19 @@ class EtcdCasesTest {
 
     private long put(String key, String value) throws Exception {
         return PutResponse.parseFrom(
-                        fixture.ask(EtcdMethods.KV_PUT, putOp(key, value).getRequestPut()))
+                        fixture.callSuccessfully(EtcdMethods.KV_PUT, putOp(key, value).getRequestPut()))
                 .getHeader()
                 .getRevision();
     }
 
     private RangeResponse get(String key) throws Exception {
-        return RangeResponse.parseFrom(fixture.ask(
+        return RangeResponse.parseFrom(fixture.callSuccessfully(
                 EtcdMethods.KV_RANGE,
                 RangeRequest.newBuilder().setKey(text(key)).build()));
     }
 
     private void compact(long revision) {
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.KV_COMPACT,
                 CompactionRequest.newBuilder()
                         .setRevision(revision)

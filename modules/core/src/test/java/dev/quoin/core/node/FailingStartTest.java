@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 class FailingStartTest {
     @Test
     void closesOpenedComponentsIfEngineFailsToOpen() {
-        NodeFixture.Place place = new NodeFixture.Place();
-        assertThatThrownBy(() -> new Node(NodeFixture.config(), place.environment(), machine -> {
-                    assertThat(place.host.runningAgents()).isNotEmpty();
+        NodeFixture.SimulatedHome slot = new NodeFixture.SimulatedHome();
+        assertThatThrownBy(() -> new Node(NodeFixture.config(), slot.environment(), machine -> {
+                    assertThat(slot.host.runningAgents()).isNotEmpty();
                     throw new ClusterException(Reason.CORRUPT, "the log is damaged");
                 }))
                 .isInstanceOf(ClusterException.class)
                 .hasMessage("the log is damaged");
-        assertThat(place.host.runningAgents()).isEmpty();
-        assertThatThrownBy(() -> place.backend().openView()).isInstanceOf(RuntimeException.class);
+        assertThat(slot.host.runningAgents()).isEmpty();
+        assertThatThrownBy(() -> slot.backend().openView()).isInstanceOf(RuntimeException.class);
     }
 }

@@ -121,7 +121,7 @@ class HealthPagesTest {
     }
 
     private void alarm(AlarmType type, long member) {
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.MAINTENANCE_ALARM,
                 AlarmRequest.newBuilder()
                         .setAction(AlarmAction.ACTIVATE)
@@ -137,10 +137,10 @@ class HealthPagesTest {
 
     private Page page(String method, String path, Map<String, List<String>> query) {
         PageHandler handler = fixture.node.pages().page(path);
-        List<Page> answers = new ArrayList<>();
+        List<Page> replies = new ArrayList<>();
         fixture.onLoop(() -> handler.serve(
-                new PageRequest(method, path, query, header -> null, fixture.loop()::offer), answers::add));
-        fixture.run(path + " is answered", () -> !answers.isEmpty());
-        return answers.getFirst();
+                new PageRequest(method, path, query, header -> null, fixture.loop()::offer), replies::add));
+        fixture.run(path + " is answered", () -> !replies.isEmpty());
+        return replies.getFirst();
     }
 }

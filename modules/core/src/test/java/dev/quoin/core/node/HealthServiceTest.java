@@ -16,7 +16,7 @@ class HealthServiceTest {
     void listsAndWatchesOverallServerStatus() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
             HealthListResponse list = HealthListResponse.parseFrom(
-                    fixture.ask(EtcdMethods.HEALTH_LIST, HealthListRequest.getDefaultInstance()));
+                    fixture.callSuccessfully(EtcdMethods.HEALTH_LIST, HealthListRequest.getDefaultInstance()));
             assertThat(list.getStatusesMap()).containsOnlyKeys("");
             assertThat(watched(fixture, "")).isEqualTo(ServingStatus.SERVING);
             assertThat(watched(fixture, "nosuch")).isEqualTo(ServingStatus.SERVICE_UNKNOWN);

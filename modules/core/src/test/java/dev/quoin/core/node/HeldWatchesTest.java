@@ -49,7 +49,7 @@ class HeldWatchesTest {
 
     private static WatcherListResponse list(NodeFixture fixture) throws InvalidProtocolBufferException {
         return WatcherListResponse.parseFrom(
-                fixture.ask(EtcdMethods.WATCHERS_LIST, WatcherListRequest.getDefaultInstance()));
+                fixture.callSuccessfully(EtcdMethods.WATCHERS_LIST, WatcherListRequest.getDefaultInstance()));
     }
 
     private static double total(NodeFixture fixture) {

@@ -31,7 +31,7 @@ class LargeLeaseResponsesTest {
     private static final long LEASE_WITH_KEYS = 1;
 
     private final NodeFixture fixture = new NodeFixture(
-            FeatureOptions.DEFAULT, AuditHook.NONE, new NodeFixture.Place(LargeLeaseResponsesTest::fill));
+            FeatureOptions.DEFAULT, AuditHook.NONE, new NodeFixture.SimulatedHome(LargeLeaseResponsesTest::fill));
 
     @AfterEach
     void close() {

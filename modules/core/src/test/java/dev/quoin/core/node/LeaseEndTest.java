@@ -24,10 +24,10 @@ class LeaseEndTest {
     @Test
     void remainingTtlDecreasesUntilExpiry() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.LEASE_GRANT,
                     LeaseGrantRequest.newBuilder().setID(7).setTTL(2).build());
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.KV_PUT,
                     PutRequest.newBuilder()
                             .setKey(ByteString.copyFromUtf8("k"))
@@ -35,11 +35,11 @@ class LeaseEndTest {
                             .build());
             List<Long> seen = new ArrayList<>();
             for (int i = 0; i < 400; i++) {
-                seen.add(look(fixture).getTTL());
+                seen.add(poll(fixture).getTTL());
                 fixture.host.simulation().runFor(Duration.ofMillis(10));
             }
             assertThat(seen.stream().distinct().toList()).containsExactly(2L, 1L, 0L, -1L);
-            LeaseTimeToLiveResponse last = look(fixture);
+            LeaseTimeToLiveResponse last = poll(fixture);
             assertThat(last.getGrantedTTL()).isZero();
             assertThat(last.getKeysCount()).isZero();
         }
@@ -48,14 +48,14 @@ class LeaseEndTest {
     @Test
     void leaseReportedAsExpiredIsNotListed() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.LEASE_GRANT,
                     LeaseGrantRequest.newBuilder().setID(7).setTTL(1).build());
-            while (look(fixture).getTTL() >= 0) {
+            while (poll(fixture).getTTL() >= 0) {
                 fixture.host.simulation().runFor(Duration.ofMillis(1));
             }
             assertThat(LeaseLeasesResponse.parseFrom(
-                                    fixture.ask(EtcdMethods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance()))
+                                    fixture.callSuccessfully(EtcdMethods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance()))
                             .getLeasesList())
                     .isEmpty();
         }
@@ -64,7 +64,7 @@ class LeaseEndTest {
     @Test
     void respondsToRenewalSentBeforeHalfClose() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.LEASE_GRANT,
                     LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build());
             RecordedCall call = fixture.stream(
@@ -77,8 +77,8 @@ class LeaseEndTest {
         }
     }
 
-    private static LeaseTimeToLiveResponse look(NodeFixture fixture) throws Exception {
-        return LeaseTimeToLiveResponse.parseFrom(fixture.ask(
+    private static LeaseTimeToLiveResponse poll(NodeFixture fixture) throws Exception {
+        return LeaseTimeToLiveResponse.parseFrom(fixture.callSuccessfully(
                 EtcdMethods.LEASE_TIME_TO_LIVE,
                 LeaseTimeToLiveRequest.newBuilder().setID(7).setKeys(true).build()));
     }

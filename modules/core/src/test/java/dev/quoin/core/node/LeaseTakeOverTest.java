@@ -36,7 +36,7 @@ class LeaseTakeOverTest {
 
     @Test
     void keepsRenewedLeaseWhoseCheckpointIsClearedAfterElection() throws Exception {
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.LEASE_GRANT,
                 LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(620).build());
         applyCheckpoint(20);
@@ -44,7 +44,7 @@ class LeaseTakeOverTest {
         applyCheckpoint(0);
         fixture.log().releaseBarriers();
         runSeconds(30);
-        LeaseTimeToLiveResponse response = LeaseTimeToLiveResponse.parseFrom(fixture.ask(
+        LeaseTimeToLiveResponse response = LeaseTimeToLiveResponse.parseFrom(fixture.callSuccessfully(
                 EtcdMethods.LEASE_TIME_TO_LIVE,
                 LeaseTimeToLiveRequest.newBuilder().setID(LEASE).build()));
         assertThat(response.getTTL()).isBetween(585L, 595L);
@@ -57,7 +57,7 @@ class LeaseTakeOverTest {
         fixture.log().releaseBarriers();
         runSeconds(10);
         LeaseLeasesResponse response = LeaseLeasesResponse.parseFrom(
-                fixture.ask(EtcdMethods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance()));
+                fixture.callSuccessfully(EtcdMethods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance()));
         assertThat(response.getLeasesList()).isEmpty();
     }
 

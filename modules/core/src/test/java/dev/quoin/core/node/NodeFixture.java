@@ -8,7 +8,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.audit.AuditHook;
-import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.fixture.SimulatedNode;
@@ -28,30 +28,30 @@ import org.jspecify.annotations.Nullable;
 
 /** A whole node over a scripted engine and a backend in memory, in one thread and virtual time. */
 final class NodeFixture implements AutoCloseable {
-    static final FoundingMembers FOUNDERS =
-            new FoundingMembers(Map.of("default", List.of("http://localhost:2380")), "etcd-cluster");
+    static final InitialMembers FOUNDERS =
+            new InitialMembers(Map.of("default", List.of("http://localhost:2380")), "etcd-cluster");
     static final MemberIdentity IDENTITY = FOUNDERS.identity("default");
 
     final SimHost host;
     final Node node;
-    private final Place place;
+    private final SimulatedHome slot;
     private final SimulatedNode running;
     private @Nullable ScriptedLog log;
     private int viewsOnEngineThread;
 
     /** A simulated machine with an in-memory backend. */
-    static final class Place implements BackendHome {
+    static final class SimulatedHome implements BackendHome {
         final SimHost host = SimHost.alone(1);
         private final Consumer<WriteTxn> content;
         private @Nullable StorageBackend backend;
         private Runnable viewOpened = () -> {};
 
-        Place() {
+        SimulatedHome() {
             this(nothing -> {});
         }
 
         /** @param content writes the initial content of the backend */
-        Place(Consumer<WriteTxn> content) {
+        SimulatedHome(Consumer<WriteTxn> content) {
             this.content = content;
         }
 
@@ -96,19 +96,19 @@ final class NodeFixture implements AutoCloseable {
     }
 
     NodeFixture(FeatureOptions options, AuditHook audit) {
-        this(options, audit, new Place());
+        this(options, audit, new SimulatedHome());
     }
 
     /** Starts a member on a machine whose backend may already contain data. */
-    NodeFixture(FeatureOptions options, AuditHook audit, Place place) {
-        this.place = place;
-        host = place.host;
+    NodeFixture(FeatureOptions options, AuditHook audit, SimulatedHome slot) {
+        this.slot = slot;
+        host = slot.host;
 
         node = new Node(
                 new NodeConfig(config().member(), options),
-                place.environment(audit),
+                slot.environment(audit),
                 machine -> log = new ScriptedLog(host, machine, IDENTITY.memberId(), FOUNDERS.changes()));
-        place.viewOpened = () -> viewsOnEngineThread += log().onEngineThread ? 1 : 0;
+        slot.viewOpened = () -> viewsOnEngineThread += log().onEngineThread ? 1 : 0;
         running = new SimulatedNode(host, node);
         running.awaitReady();
     }
@@ -147,7 +147,7 @@ final class NodeFixture implements AutoCloseable {
     }
 
     /** Makes a unary call that must succeed. */
-    ByteString ask(EtcdMethods method, MessageLite request) {
+    ByteString callSuccessfully(EtcdMethods method, MessageLite request) {
         return call(method, request).response();
     }
 
@@ -162,7 +162,7 @@ final class NodeFixture implements AutoCloseable {
 
     /** Returns the backend, so that a test can corrupt it. */
     StorageBackend backend() {
-        return place.backend();
+        return slot.backend();
     }
 
     @Override

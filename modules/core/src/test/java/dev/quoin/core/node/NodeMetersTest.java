@@ -31,19 +31,19 @@ class NodeMetersTest {
                             .build());
             fixture.run("the watch is there", () -> !watch.messages().isEmpty());
             PutRequest put = PutRequest.newBuilder().setKey(KEY).build();
-            fixture.ask(EtcdMethods.KV_PUT, put);
-            fixture.ask(
+            fixture.callSuccessfully(EtcdMethods.KV_PUT, put);
+            fixture.callSuccessfully(
                     EtcdMethods.KV_TXN,
                     TxnRequest.newBuilder()
                             .addSuccess(RequestOp.newBuilder().setRequestPut(put))
                             .build());
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.KV_RANGE, RangeRequest.newBuilder().setKey(KEY).build());
             assertThat(value(fixture, "etcd_debugging_mvcc_keys_total")).isEqualTo(1);
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.KV_DELETE_RANGE,
                     DeleteRangeRequest.newBuilder().setKey(KEY).build());
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.KV_COMPACT,
                     CompactionRequest.newBuilder().setRevision(3).build());
             fixture.run("events are sent", () -> watch.messages().size() >= 4);
@@ -81,7 +81,7 @@ class NodeMetersTest {
     @Test
     void countsLeases() {
         try (NodeFixture fixture = new NodeFixture()) {
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.LEASE_GRANT,
                     LeaseGrantRequest.newBuilder().setID(7).setTTL(2).build());
             fixture.host.simulation().runFor(Duration.ofSeconds(4));

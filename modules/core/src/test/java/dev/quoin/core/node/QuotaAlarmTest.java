@@ -58,14 +58,14 @@ class QuotaAlarmTest {
             }
             fixture.host.simulation().runFor(Duration.ofSeconds(1));
             assertThat(alarm(fixture, AlarmAction.GET).getAlarmsCount()).isEqualTo(1);
-            long revision = DeleteRangeResponse.parseFrom(fixture.ask(
+            long revision = DeleteRangeResponse.parseFrom(fixture.callSuccessfully(
                             EtcdMethods.KV_DELETE_RANGE,
                             DeleteRangeRequest.newBuilder()
                                     .setKey(ByteString.copyFromUtf8("k"))
                                     .build()))
                     .getHeader()
                     .getRevision();
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.KV_COMPACT,
                     CompactionRequest.newBuilder()
                             .setRevision(revision)
@@ -85,17 +85,17 @@ class QuotaAlarmTest {
                 fixture.host.simulation().runFor(Duration.ofMillis(30));
             }
             assertThat(alarm(fixture, AlarmAction.GET).getAlarmsCount()).isEqualTo(1);
-            long revision = DeleteRangeResponse.parseFrom(fixture.ask(
+            long revision = DeleteRangeResponse.parseFrom(fixture.callSuccessfully(
                             EtcdMethods.KV_DELETE_RANGE,
                             DeleteRangeRequest.newBuilder()
                                     .setKey(ByteString.copyFromUtf8("k"))
                                     .build()))
                     .getHeader()
                     .getRevision();
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.KV_COMPACT,
                     CompactionRequest.newBuilder().setRevision(revision).build());
-            fixture.ask(EtcdMethods.MAINTENANCE_DEFRAGMENT, DefragmentRequest.getDefaultInstance());
+            fixture.callSuccessfully(EtcdMethods.MAINTENANCE_DEFRAGMENT, DefragmentRequest.getDefaultInstance());
             alarm(fixture, AlarmAction.DEACTIVATE);
             assertThat(put(fixture, 10).status()).isEqualTo(StatusCode.OK);
         }
@@ -123,7 +123,7 @@ class QuotaAlarmTest {
             }
             fixture.host.simulation().runFor(Duration.ofSeconds(1));
             alarm(fixture, AlarmAction.ACTIVATE);
-            fixture.ask(
+            fixture.callSuccessfully(
                     EtcdMethods.KV_DELETE_RANGE,
                     DeleteRangeRequest.newBuilder()
                             .setKey(ByteString.copyFromUtf8("k"))
@@ -143,7 +143,7 @@ class QuotaAlarmTest {
     }
 
     private static AlarmResponse alarm(NodeFixture fixture, AlarmAction action) throws Exception {
-        return AlarmResponse.parseFrom(fixture.ask(
+        return AlarmResponse.parseFrom(fixture.callSuccessfully(
                 EtcdMethods.MAINTENANCE_ALARM,
                 AlarmRequest.newBuilder()
                         .setAction(action)

@@ -31,7 +31,7 @@ class ReflectionTest {
         ServerReflectionRequest list =
                 ServerReflectionRequest.newBuilder().setListServices("").build();
         for (EtcdMethods version : new EtcdMethods[] {EtcdMethods.REFLECTION, EtcdMethods.REFLECTION_ALPHA}) {
-            assertThat(ask(version, list).getListServicesResponse().getServiceList())
+            assertThat(query(version, list).getListServicesResponse().getServiceList())
                     .extracting(ServiceResponse::getName)
                     .contains("etcdserverpb.KV", "v3lockpb.Lock", "grpc.reflection.v1.ServerReflection")
                     .hasSize(13);
@@ -40,18 +40,18 @@ class ReflectionTest {
 
     @Test
     void aServiceCanBeBuiltFromItsFiles() throws Exception {
-        ServerReflectionResponse answer = ask(ServerReflectionRequest.newBuilder()
+        ServerReflectionResponse reply = query(ServerReflectionRequest.newBuilder()
                 .setHost("here")
                 .setFileContainingSymbol("etcdserverpb.KV.Range")
                 .build());
-        assertThat(answer.getValidHost()).isEqualTo("here");
+        assertThat(reply.getValidHost()).isEqualTo("here");
         Map<String, FileDescriptorProto> files = new HashMap<>();
-        for (ByteString file : answer.getFileDescriptorResponse().getFileDescriptorProtoList()) {
+        for (ByteString file : reply.getFileDescriptorResponse().getFileDescriptorProtoList()) {
             FileDescriptorProto parsed = FileDescriptorProto.parseFrom(file);
             files.put(parsed.getName(), parsed);
         }
         String first = FileDescriptorProto.parseFrom(
-                        answer.getFileDescriptorResponse().getFileDescriptorProto(0))
+                        reply.getFileDescriptorResponse().getFileDescriptorProto(0))
                 .getName();
         FileDescriptor built = build(first, files);
         assertThat(built.findServiceByName("KV")
@@ -59,11 +59,11 @@ class ReflectionTest {
                         .getInputType()
                         .getFields())
                 .hasSizeGreaterThan(10);
-        assertThat(ask(ServerReflectionRequest.newBuilder()
+        assertThat(query(ServerReflectionRequest.newBuilder()
                                 .setFileByFilename(first)
                                 .build())
                         .getFileDescriptorResponse())
-                .isEqualTo(answer.getFileDescriptorResponse());
+                .isEqualTo(reply.getFileDescriptorResponse());
     }
 
     private static FileDescriptor build(String name, Map<String, FileDescriptorProto> files) throws Exception {
@@ -87,7 +87,7 @@ class ReflectionTest {
                                 .setExtensionNumber(1000))))
                 .isEqualTo("5 unknown extension of etcdserverpb.Member");
         assertThat(error(ServerReflectionRequest.newBuilder())).isEqualTo("3 the reflection request is empty");
-        assertThat(ask(ServerReflectionRequest.newBuilder()
+        assertThat(query(ServerReflectionRequest.newBuilder()
                                 .setAllExtensionNumbersOfType("etcdserverpb.Member")
                                 .build())
                         .getAllExtensionNumbersResponse()
@@ -96,16 +96,16 @@ class ReflectionTest {
     }
 
     private String error(ServerReflectionRequest.Builder request) throws Exception {
-        ServerReflectionResponse answer = ask(request.build());
-        return answer.getErrorResponse().getErrorCode() + " "
-                + answer.getErrorResponse().getErrorMessage();
+        ServerReflectionResponse reply = query(request.build());
+        return reply.getErrorResponse().getErrorCode() + " "
+                + reply.getErrorResponse().getErrorMessage();
     }
 
-    private ServerReflectionResponse ask(ServerReflectionRequest request) throws InvalidProtocolBufferException {
-        return ask(EtcdMethods.REFLECTION, request);
+    private ServerReflectionResponse query(ServerReflectionRequest request) throws InvalidProtocolBufferException {
+        return query(EtcdMethods.REFLECTION, request);
     }
 
-    private ServerReflectionResponse ask(EtcdMethods method, ServerReflectionRequest request)
+    private ServerReflectionResponse query(EtcdMethods method, ServerReflectionRequest request)
             throws InvalidProtocolBufferException {
         RecordedCall call = fixture.stream(method, request);
         fixture.run("an answer", () -> !call.messages().isEmpty());

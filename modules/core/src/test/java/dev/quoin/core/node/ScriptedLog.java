@@ -167,11 +167,11 @@ final class ScriptedLog implements ConsensusNode {
             if (!refusal.isEmpty()) {
                 afterVeto.run();
             }
-            onThread(() -> answer(refusal, done));
+            onThread(() -> reply(refusal, done));
         });
     }
 
-    private void answer(String refusal, Completion<Membership> done) {
+    private void reply(String refusal, Completion<Membership> done) {
         if (refusal.isEmpty()) {
             done.done(membership());
         } else {

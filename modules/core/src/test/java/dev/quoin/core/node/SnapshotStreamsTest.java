@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that clients that do not read their snapshots block only other snapshot requests. */
 class SnapshotStreamsTest {
-    private static final int MOST = 16;
+    private static final int MAX = 16;
 
     @Test
     void limitsConcurrentSnapshots() throws Exception {
         try (NodeFixture fixture = new NodeFixture()) {
             List<RecordedCall> unread = new ArrayList<>();
-            for (int i = 0; i < MOST; i++) {
+            for (int i = 0; i < MAX; i++) {
                 RecordedCall call = open(fixture);
                 call.ready(false);
                 unread.add(call);

@@ -39,20 +39,20 @@ class StateRulesTest {
     /** Every member must derive the same token, whether it runs etcd or Quoin. */
     @Test
     void tokenContainsIndexBeforeLogin() throws Exception {
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.AUTH_USER_ADD,
                 AuthUserAddRequest.newBuilder().setName("root").setPassword("x").build());
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.AUTH_ROLE_ADD,
                 AuthRoleAddRequest.newBuilder().setName("root").build());
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.AUTH_USER_GRANT_ROLE,
                 AuthUserGrantRoleRequest.newBuilder()
                         .setUser("root")
                         .setRole("root")
                         .build());
-        fixture.ask(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
-        String token = AuthenticateResponse.parseFrom(fixture.ask(
+        fixture.callSuccessfully(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+        String token = AuthenticateResponse.parseFrom(fixture.callSuccessfully(
                         EtcdMethods.AUTHENTICATE,
                         AuthenticateRequest.newBuilder()
                                 .setName("root")
@@ -82,7 +82,7 @@ class StateRulesTest {
         assertThat(fixture.host.meters().value(earlier)).isEqualTo(1);
         assertThat(fixture.host.meters().value(earlier.replace("3.6", "3.7"))).isZero();
 
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.MAINTENANCE_DOWNGRADE,
                 DowngradeRequest.newBuilder().setAction(DowngradeAction.CANCEL).build());
         assertThat(status().getDowngradeInfo().getEnabled()).isFalse();
@@ -95,7 +95,7 @@ class StateRulesTest {
 
     private StatusResponse status() throws Exception {
         return StatusResponse.parseFrom(
-                fixture.ask(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()));
+                fixture.callSuccessfully(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()));
     }
 
     private String downgradePage() {
@@ -104,10 +104,10 @@ class StateRulesTest {
 
     private String page(String path) {
         PageHandler handler = Objects.requireNonNull(fixture.node.peerPages().page(path));
-        List<Page> answers = new ArrayList<>();
+        List<Page> replies = new ArrayList<>();
         fixture.onLoop(() -> handler.serve(
-                new PageRequest("GET", path, Map.of(), header -> null, fixture.loop()::offer), answers::add));
-        fixture.run(path + " is answered", () -> !answers.isEmpty());
-        return new String(answers.getFirst().body(), UTF_8);
+                new PageRequest("GET", path, Map.of(), header -> null, fixture.loop()::offer), replies::add));
+        fixture.run(path + " is answered", () -> !replies.isEmpty());
+        return new String(replies.getFirst().body(), UTF_8);
     }
 }

@@ -50,15 +50,15 @@ class StoredMembershipTest {
 
     /** Returns why the member refuses to start, or an empty string. */
     private static String check(Set<Long> voters, Member... members) {
-        NodeFixture.Place place = new NodeFixture.Place(txn -> {
+        NodeFixture.SimulatedHome slot = new NodeFixture.SimulatedHome(txn -> {
             List.of(members).forEach(member -> ClusterTable.put(txn, member));
             ClusterTable.configuration(txn, new Membership(voters, Set.of(), Set.of(), Set.of(), false));
         });
         List<String> results = new ArrayList<>();
         try (Node node = new Node(
                 NodeFixture.config(),
-                place.environment(),
-                machine -> new ScriptedLog(place.host, machine, SELF, List.of()))) {
+                slot.environment(),
+                machine -> new ScriptedLog(slot.host, machine, SELF, List.of()))) {
             node.check(refusal -> results.add(Objects.requireNonNullElse(refusal, "")));
         }
         assertThat(results).hasSize(1);

@@ -90,7 +90,7 @@ class WriteAdmissionTest {
         runFor(Duration.ofMillis(10));
         cancelled.cancel();
 
-        fixture.ask(EtcdMethods.KV_PUT, put("later", ByteString.EMPTY));
+        fixture.callSuccessfully(EtcdMethods.KV_PUT, put("later", ByteString.EMPTY));
 
         assertThat(count("cancelled")).isZero();
     }
@@ -101,7 +101,7 @@ class WriteAdmissionTest {
         fixture.log().applyEvery(Duration.ofMillis(100));
         List<RecordedCall> calls = largePuts(12);
 
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.LEASE_REVOKE,
                 LeaseRevokeRequest.newBuilder().setID(7).build());
 
@@ -111,7 +111,7 @@ class WriteAdmissionTest {
     @Test
     void leaseExpiryIsNotProposedAgainUnderAnotherLeader() throws Exception {
         grantLease(2);
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.KV_PUT,
                 put("leased", ByteString.EMPTY).toBuilder().setLease(7).build());
         runFor(Duration.ofSeconds(1));
@@ -127,19 +127,19 @@ class WriteAdmissionTest {
 
     @Test
     void boundsWritesThatWaitForSecondPermissionCheck() {
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.AUTH_USER_ADD,
                 AuthUserAddRequest.newBuilder()
                         .setName("root")
                         .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
                         .build());
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.AUTH_USER_GRANT_ROLE,
                 AuthUserGrantRoleRequest.newBuilder()
                         .setUser("root")
                         .setRole("root")
                         .build());
-        fixture.ask(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+        fixture.callSuccessfully(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
 
         for (int round = 0; round < 2; round++) {
             fixture.log().holdBarriers();
@@ -154,7 +154,7 @@ class WriteAdmissionTest {
     }
 
     private void grantLease(long seconds) {
-        fixture.ask(
+        fixture.callSuccessfully(
                 EtcdMethods.LEASE_GRANT,
                 LeaseGrantRequest.newBuilder().setID(7).setTTL(seconds).build());
     }
@@ -162,7 +162,7 @@ class WriteAdmissionTest {
     private long count(String key) throws Exception {
         RangeRequest get =
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
-        return RangeResponse.parseFrom(fixture.ask(EtcdMethods.KV_RANGE, get)).getCount();
+        return RangeResponse.parseFrom(fixture.callSuccessfully(EtcdMethods.KV_RANGE, get)).getCount();
     }
 
     private List<RecordedCall> largePuts(int count) {

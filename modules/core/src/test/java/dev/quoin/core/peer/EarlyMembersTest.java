@@ -67,7 +67,7 @@ class EarlyMembersTest {
 
     @Test
     void forgetsEarlyMemberOnDisconnect() {
-        EarlyMembers members = new EarlyMembers();
+        LegacyMembers members = new LegacyMembers();
         members.received(EARLY, bytes(EARLY_APPEND));
         assertThat(members.includes(EARLY)).isTrue();
         members.forget(EARLY);
@@ -103,8 +103,8 @@ class EarlyMembersTest {
         }
 
         @Override
-        public void called(String method, byte[] request, Completion<byte[]> answer) {
-            answer.failed(new ClusterException(Reason.REJECTED, "no question is asked here"));
+        public void called(String method, byte[] request, Completion<byte[]> reply) {
+            reply.failed(new ClusterException(Reason.REJECTED, "no question is asked here"));
         }
     }
 }

@@ -38,32 +38,32 @@ class EtcdPeerRpcsTest {
     private final SimNetwork network = new SimNetwork(simulation);
     private final PeerHub asking = new PeerHub(network.connect(1));
     private final PeerHub leader = new PeerHub(network.connect(2));
-    private final List<PageRequest> asked = new ArrayList<>();
+    private final List<PageRequest> requested = new ArrayList<>();
 
-    private Answer<byte[]> ask(String question, byte[] request) {
-        Answer<byte[]> answer = new Answer<>();
-        asking.call(PEER, question, request, answer);
-        simulation.runUntil("an answer", answer::isAnswered, Duration.ofMinutes(1));
-        return answer;
+    private Answer<byte[]> query(String rpc, byte[] request) {
+        Answer<byte[]> reply = new Answer<>();
+        asking.call(PEER, rpc, request, reply);
+        simulation.runUntil("an answer", reply::isAnswered, Duration.ofMinutes(1));
+        return reply;
     }
 
-    private byte[] answer(String question, MessageLite request) {
-        return Objects.requireNonNull(ask(question, request.toByteArray()).result());
+    private byte[] reply(String rpc, MessageLite request) {
+        return Objects.requireNonNull(query(rpc, request.toByteArray()).result());
     }
 
     /** Serves the leader's endpoints and records the requests. */
     private void servePages() {
-        Pages pages = new EtcdPages(leader, (request, answer) -> answer.accept(Page.text("[]")));
-        network.serve(PEER, path -> (request, answer) -> {
-            asked.add(request);
-            Objects.requireNonNull(pages.page(path)).serve(request, answer);
+        Pages pages = new EtcdPages(leader, (request, reply) -> reply.accept(Page.text("[]")));
+        network.serve(PEER, path -> (request, reply) -> {
+            requested.add(request);
+            Objects.requireNonNull(pages.page(path)).serve(request, reply);
         });
     }
 
     private void servePage(int status, String cluster, String text) {
-        network.serve(PEER, path -> (request, answer) -> {
-            asked.add(request);
-            answer.accept(Page.of(status, "application/json", Map.of("X-Etcd-Cluster-ID", cluster), text));
+        network.serve(PEER, path -> (request, reply) -> {
+            requested.add(request);
+            reply.accept(Page.of(status, "application/json", Map.of("X-Etcd-Cluster-ID", cluster), text));
         });
     }
 
@@ -79,55 +79,55 @@ class EtcdPeerRpcsTest {
     @Test
     void leasesAreRenewed() throws Exception {
         servePages();
-        leader.answer("lease-keep-alive", (request, answer) -> {
+        leader.respond("lease-keep-alive", (request, reply) -> {
             long id = lease(request);
-            answer.done(LeaseKeepAliveResponse.newBuilder()
+            reply.done(LeaseKeepAliveResponse.newBuilder()
                     .setID(id)
                     .setTTL(id == 5 ? 60 : 0)
                     .build()
                     .toByteArray());
         });
         for (long id : new long[] {5, 6}) {
-            LeaseKeepAliveResponse renewed = LeaseKeepAliveResponse.parseFrom(answer(
+            LeaseKeepAliveResponse renewed = LeaseKeepAliveResponse.parseFrom(reply(
                     "lease-keep-alive",
                     LeaseKeepAliveRequest.newBuilder().setID(id).build()));
             assertThat(renewed.getID()).isEqualTo(id);
             assertThat(renewed.getTTL()).isEqualTo(id == 5 ? 60 : 0);
         }
-        assertThat(asked).extracting(PageRequest::path).containsOnly("/leases");
+        assertThat(requested).extracting(PageRequest::path).containsOnly("/leases");
     }
 
     @Test
     void missingEndpointIsNotReportedAsMissingLease() {
         servePage(404, "", "404 page not found");
-        assertThat(ask("lease-keep-alive", new byte[0]).failure()).isEqualTo(Reason.IO);
-        assertThat(ask("lease-time-to-live", new byte[0]).failure()).isEqualTo(Reason.IO);
+        assertThat(query("lease-keep-alive", new byte[0]).failure()).isEqualTo(Reason.IO);
+        assertThat(query("lease-time-to-live", new byte[0]).failure()).isEqualTo(Reason.IO);
     }
 
     @Test
     void returnsRemainingTtl() throws Exception {
         servePages();
-        leader.answer("lease-time-to-live", (request, answer) -> {
+        leader.respond("lease-time-to-live", (request, reply) -> {
             long id = lease(request);
-            answer.done(LeaseTimeToLiveResponse.newBuilder()
+            reply.done(LeaseTimeToLiveResponse.newBuilder()
                     .setID(id)
                     .setTTL(id == 5 ? 7 : -1)
                     .addKeys(ByteString.copyFromUtf8("key"))
                     .build()
                     .toByteArray());
         });
-        LeaseTimeToLiveRequest question =
+        LeaseTimeToLiveRequest rpc =
                 LeaseTimeToLiveRequest.newBuilder().setID(5).setKeys(true).build();
-        LeaseTimeToLiveResponse left = LeaseTimeToLiveResponse.parseFrom(answer("lease-time-to-live", question));
+        LeaseTimeToLiveResponse left = LeaseTimeToLiveResponse.parseFrom(reply("lease-time-to-live", rpc));
         assertThat(left.getTTL()).isEqualTo(7);
         assertThat(left.getKeysList()).containsExactly(ByteString.copyFromUtf8("key"));
         // etcd exits if the response has no header.
         assertThat(left.hasHeader()).isTrue();
         LeaseTimeToLiveResponse gone = LeaseTimeToLiveResponse.parseFrom(
-                answer("lease-time-to-live", question.toBuilder().setID(6).build()));
+                reply("lease-time-to-live", rpc.toBuilder().setID(6).build()));
         assertThat(gone.getTTL()).isEqualTo(-1);
         // The tag of field 1, its length, and then the request.
-        assertThat(asked.getFirst().body()).startsWith(0x0a, question.getSerializedSize());
+        assertThat(requested.getFirst().body()).startsWith(0x0a, rpc.getSerializedSize());
     }
 
     @Test
@@ -135,16 +135,16 @@ class EtcdPeerRpcsTest {
         servePages();
         for (EtcdError error :
                 List.of(EtcdError.MEMBER_NOT_FOUND, EtcdError.MEMBER_NOT_LEARNER, EtcdError.LEARNER_NOT_READY)) {
-            leader.answer("member-promote", (request, answer) -> answer.done(LeaderVerdict.of(error)));
+            leader.respond("member-promote", (request, reply) -> reply.done(LeaderVerdict.of(error)));
             assertThat(LeaderVerdict.error(promote())).isEqualTo(error);
         }
-        leader.answer("member-promote", (request, answer) -> answer.done(LeaderVerdict.of(null)));
+        leader.respond("member-promote", (request, reply) -> reply.done(LeaderVerdict.of(null)));
         assertThat(LeaderVerdict.error(promote())).isNull();
-        assertThat(asked).extracting(PageRequest::path).containsOnly("/members/promote/18446744073709551615");
+        assertThat(requested).extracting(PageRequest::path).containsOnly("/members/promote/18446744073709551615");
     }
 
     private byte[] promote() {
-        return answer(
+        return reply(
                 "member-promote", MemberPromoteRequest.newBuilder().setID(-1).build());
     }
 
@@ -156,7 +156,7 @@ class EtcdPeerRpcsTest {
                 "[{\"id\":9372538179322589801,\"peerURLs\":[\"http://m2:2380\"],\"name\":\"two\","
                         + "\"clientURLs\":[\"http://m2:2379\"]}]\n");
         MemberListResponse members = MemberListResponse.parseFrom(
-                Objects.requireNonNull(ask("members", new byte[0]).result()));
+                Objects.requireNonNull(query("members", new byte[0]).result()));
         assertThat(members.getHeader().getClusterId()).isEqualTo(0xcdf818194e3a8c32L);
         assertThat(members.getMembersList()).singleElement().satisfies(member -> {
             assertThat(member.getID()).isEqualTo(Long.parseUnsignedLong("9372538179322589801"));
@@ -170,7 +170,7 @@ class EtcdPeerRpcsTest {
         servePage(200, "1", "{\"hash\":4294967295,\"compact_revision\":10,\"hash_revision\":20}");
         assertThat(hash(20, 10)).isEqualTo(new byte[] {0, -1, -1, -1, -1});
         assertThat(hash(20, 15)).startsWith(2);
-        assertThat(new String(asked.getFirst().body(), US_ASCII)).isEqualTo("{\"revision\":20}");
+        assertThat(new String(requested.getFirst().body(), US_ASCII)).isEqualTo("{\"revision\":20}");
         servePage(400, "1", "mvcc: required revision has been compacted\n");
         assertThat(hash(20, 10)).startsWith(2);
         servePage(400, "1", "mvcc: required revision is a future revision\n");
@@ -180,19 +180,19 @@ class EtcdPeerRpcsTest {
     private byte[] hash(long revision, long compacted) {
         byte[] point =
                 ByteBuffer.allocate(16).putLong(revision).putLong(compacted).array();
-        return Objects.requireNonNull(ask("compact-hash", point).result());
+        return Objects.requireNonNull(query("compact-hash", point).result());
     }
 
     /** Without TLS, etcd's own gRPC server receives Quoin's RPC and rejects it. */
     @Test
     void fallsBackToEtcdProtocolIfRpcIsUnsupported() throws Exception {
         network.locate(PEER, 2);
-        leader.answer(
+        leader.respond(
                 "members",
-                (request, answer) -> answer.failed(new ClusterException(Reason.UNSUPPORTED, "unknown service")));
+                (request, reply) -> reply.failed(new ClusterException(Reason.UNSUPPORTED, "unknown service")));
         servePage(200, "c1", "[]");
         assertThat(MemberListResponse.parseFrom(Objects.requireNonNull(
-                                ask("members", new byte[0]).result()))
+                                query("members", new byte[0]).result()))
                         .getHeader()
                         .getClusterId())
                 .isEqualTo(0xc1);
@@ -201,6 +201,6 @@ class EtcdPeerRpcsTest {
     @Test
     void malformedResponseIsIoError() {
         servePage(200, "", "<html>");
-        assertThat(ask("members", new byte[0]).failure()).isEqualTo(Reason.IO);
+        assertThat(query("members", new byte[0]).failure()).isEqualTo(Reason.IO);
     }
 }

@@ -60,7 +60,7 @@ class MembershipCheckTest {
 
     @Test
     void startsIfPeersAreDownOrHang() {
-        network.serve(URI.create(url(2)), path -> (request, answer) -> {});
+        network.serve(URI.create(url(2)), path -> (request, reply) -> {});
         assertThat(check()).isEmpty();
     }
 
@@ -122,7 +122,7 @@ class MembershipCheckTest {
         String list =
                 Arrays.stream(ids).mapToObj(id -> "{\"id\":" + id + "}").collect(Collectors.joining(",", "[", "]"));
         Page page = Page.of(200, "application/json", Map.of("x-etcd-cluster-id", Long.toHexString(cluster)), list);
-        network.serve(URI.create(url(peer)), path -> (request, answer) -> answer.accept(page));
+        network.serve(URI.create(url(peer)), path -> (request, reply) -> reply.accept(page));
     }
 
     /** Returns why the member refuses to start, or an empty string. */

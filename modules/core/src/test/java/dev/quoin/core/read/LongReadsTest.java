@@ -36,13 +36,13 @@ class LongReadsTest {
     private final Readers readers = new Readers(host, 1);
     private final Store store = storeWithKeys();
     private final RangeServer server = new RangeServer(
-            new LocalState(store, new ResponseHeaders(11, 22), Tuning.USUAL),
+            new LocalState(store, new ResponseHeaders(11, 22), Tuning.DEFAULT),
             readers,
             new KvCounts(),
             (call, range) -> {},
             new RangeTimes(host, Duration.ofSeconds(1)),
             new HeapBudget(1 << 20));
-    private final List<Integer> answered = new ArrayList<>();
+    private final List<Integer> onResponse = new ArrayList<>();
     /** The tasks that the event loop runs after the current request. */
     private final List<Runnable> afterwards = new ArrayList<>();
 
@@ -51,7 +51,7 @@ class LongReadsTest {
         serve(KEYS);
         serve(5000);
         host.simulation().runUntilIdle();
-        assertThat(answered).containsExactly(5000, KEYS);
+        assertThat(onResponse).containsExactly(5000, KEYS);
     }
 
     @Test
@@ -82,7 +82,7 @@ class LongReadsTest {
                 .setRangeEnd(ByteString.copyFromUtf8("l"))
                 .setLimit(limit)
                 .build();
-        server.serve(new Answered(), RangeQuery.of(request));
+        server.serve(new RecordingCall(), RangeQuery.of(request));
         afterwards.forEach(Runnable::run);
         afterwards.clear();
     }
@@ -101,15 +101,15 @@ class LongReadsTest {
     }
 
     /** Records the number of keys in each response. */
-    private final class Answered extends MemoryCall {
-        Answered() {
+    private final class RecordingCall extends MemoryCall {
+        RecordingCall() {
             super(EtcdMethods.KV_RANGE.path(), afterwards::add);
         }
 
         @Override
         protected void received(byte[] message) {
             try {
-                answered.add(RangeResponse.parseFrom(message).getKvsCount());
+                onResponse.add(RangeResponse.parseFrom(message).getKvsCount());
             } catch (InvalidProtocolBufferException e) {
                 throw new AssertionError(e);
             }

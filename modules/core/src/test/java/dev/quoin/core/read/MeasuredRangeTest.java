@@ -43,7 +43,7 @@ class MeasuredRangeTest {
     private final Store store = store();
     private final List<Runnable> afterwards = new ArrayList<>();
     private final RangeServer server = new RangeServer(
-            new LocalState(store, new ResponseHeaders(11, 22), Tuning.USUAL),
+            new LocalState(store, new ResponseHeaders(11, 22), Tuning.DEFAULT),
             new Readers(host, 2),
             new KvCounts(),
             (call, range) -> {},
@@ -57,11 +57,11 @@ class MeasuredRangeTest {
                 everything().setKeysOnly(true).build(),
                 everything().setLimit(KEYS - 1).build(),
                 everything().setLimit(KEYS / 2).build())) {
-            Client plenty = ask(request, false);
-            Client little = ask(request, true);
+            Client plenty = query(request, false);
+            Client little = query(request, true);
             assertThat(little.announced).isEqualTo(little.bytes.size());
             assertThat(little.code).isEqualTo(StatusCode.OK);
-            assertThat(little.answer()).isEqualTo(plenty.answer());
+            assertThat(little.reply()).isEqualTo(plenty.reply());
             assertThat(plenty.announced).isZero();
         }
     }
@@ -98,10 +98,10 @@ class MeasuredRangeTest {
                 .setSortTarget(SortTarget.MOD)
                 .setSortOrder(SortOrder.DESCEND)
                 .build();
-        Client client = ask(request, false);
+        Client client = query(request, false);
         assertThat(client.code).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
         assertThat(client.text).isEqualTo("etcdserver: too many requests");
-        assertThat(ask(
+        assertThat(query(
                                 request.toBuilder()
                                         .setRangeEnd(ByteString.copyFromUtf8("k00000100"))
                                         .build(),
@@ -124,16 +124,16 @@ class MeasuredRangeTest {
                 .setSortTarget(SortTarget.MOD)
                 .setSortOrder(SortOrder.DESCEND);
         RangeRequest all = sorted.setRangeEnd(ByteString.copyFromUtf8("y")).build();
-        assertThatThrownBy(() -> ask(all, false)).hasMessage("etcdserver: too many requests");
+        assertThatThrownBy(() -> query(all, false)).hasMessage("etcdserver: too many requests");
         RangeRequest first = sorted.setRangeEnd(ByteString.copyFromUtf8("x2")).build();
-        assertThat(ask(first, false).code).isEqualTo(StatusCode.OK);
+        assertThat(query(first, false).code).isEqualTo(StatusCode.OK);
     }
 
     private static RangeRequest.Builder everything() {
         return RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setRangeEnd(ByteString.copyFromUtf8("l"));
     }
 
-    private Client ask(RangeRequest request, boolean memoryIsShort) {
+    private Client query(RangeRequest request, boolean memoryIsShort) {
         Client client = new Client(memoryIsShort);
         serve(client, request);
         return client;
@@ -176,7 +176,7 @@ class MeasuredRangeTest {
             this.memoryIsShort = memoryIsShort;
         }
 
-        RangeResponse answer() throws InvalidProtocolBufferException {
+        RangeResponse reply() throws InvalidProtocolBufferException {
             return RangeResponse.parseFrom(bytes.toByteArray());
         }
 

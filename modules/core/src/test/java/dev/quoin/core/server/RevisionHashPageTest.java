@@ -24,7 +24,7 @@ class RevisionHashPageTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
     private final SimHost host = SimHost.alone(1);
-    private final List<Page> answers = new ArrayList<>();
+    private final List<Page> replies = new ArrayList<>();
 
     private final Readers readers = new Readers(host, 1);
 
@@ -37,24 +37,24 @@ class RevisionHashPageTest {
 
     @Test
     void shutdownDoesNotWaitForHash() {
-        ask(page());
+        query(page());
         readers.close();
-        assertThat(answers).extracting(Page::status).containsExactly(500);
+        assertThat(replies).extracting(Page::status).containsExactly(500);
     }
 
     @Test
     void skipsHashForTimedOutRequest() {
         RevisionHashPage page = page();
         host.pause();
-        ask(page);
+        query(page);
         host.simulation().runFor(TIMEOUT.plusSeconds(1));
-        ask(page);
+        query(page);
         host.resume();
         host.simulation().runUntilIdle();
-        assertThat(answers).extracting(Page::status).containsExactly(500, 200);
+        assertThat(replies).extracting(Page::status).containsExactly(500, 200);
     }
 
-    private void ask(RevisionHashPage page) {
+    private void query(RevisionHashPage page) {
         PageRequest.Client client = new PageRequest.Client("", task -> {});
         page.serve(
                 new PageRequest(
@@ -65,6 +65,6 @@ class RevisionHashPageTest {
                         Runnable::run,
                         "{}".getBytes(UTF_8),
                         client),
-                answers::add);
+                replies::add);
     }
 }

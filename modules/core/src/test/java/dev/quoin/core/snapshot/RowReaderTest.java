@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** A snapshot survives a round trip in chunks of any size, and a corrupt one is rejected. */
 class RowReaderTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private byte[] snapshot() throws IOException {
         MemoryBackendProvider provider = new MemoryBackendProvider();
         try (StorageBackend backend =
-                provider.open(provider.configSpec().read(Map.of()), new StorageBackendContext(folder, Tables.ALL))) {
+                provider.open(provider.configSpec().read(Map.of()), new StorageBackendContext(directory, Tables.ALL))) {
             try (var txn = backend.begin()) {
                 txn.put(Tables.HEAD, new byte[] {1}, new byte[] {2, 3});
                 txn.put(Tables.HEAD, new byte[] {4, 5}, new byte[0]);
@@ -40,10 +40,10 @@ class RowReaderTest {
 
     private static byte[] drain(OutgoingSnapshot source) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        ByteBuffer piece = ByteBuffer.allocate(5);
-        while (source.read(piece) >= 0) {
-            all.write(piece.array(), 0, piece.position());
-            piece.clear();
+        ByteBuffer chunk = ByteBuffer.allocate(5);
+        while (source.read(chunk) >= 0) {
+            all.write(chunk.array(), 0, chunk.position());
+            chunk.clear();
         }
         source.close();
         return all.toByteArray();

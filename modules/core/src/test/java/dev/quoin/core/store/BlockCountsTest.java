@@ -22,7 +22,7 @@ class BlockCountsTest {
     private final KnownBlocks known = new KnownBlocks(20);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
@@ -31,7 +31,7 @@ class BlockCountsTest {
         TreeSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
         MemoryBackendProvider provider = new MemoryBackendProvider();
         try (StorageBackend backend =
-                provider.open(provider.configSpec().read(Map.of()), new StorageBackendContext(folder, Tables.ALL))) {
+                provider.open(provider.configSpec().read(Map.of()), new StorageBackendContext(directory, Tables.ALL))) {
             for (int batch = 1; batch < 60; batch++) {
                 change(backend, batch, random, keys);
                 compare(backend, random, keys);

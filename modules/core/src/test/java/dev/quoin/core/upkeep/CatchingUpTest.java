@@ -22,11 +22,11 @@ class CatchingUpTest {
 
     private final SimHost host = SimHost.alone(1);
     private final Agent agent = host.startAgent("upkeep", 64, () -> {});
-    private final BehindLog log = new BehindLog(host);
+    private final LaggingLog log = new LaggingLog(host);
     private final List<Long> gaps = new ArrayList<>();
     private final LinearizableReads reads = new LinearizableReads(log, new ConfirmedReads(0), host, 7 * ELECTION);
-    private final CatchingUp catchingUp =
-            new CatchingUp(log, reads, agent, host.clock(), ELECTION, () -> gaps.add(log.gap()));
+    private final CatchUpDetector catchingUp =
+            new CatchUpDetector(log, reads, agent, host.clock(), ELECTION, () -> gaps.add(log.gap()));
 
     @Test
     void upToDateMemberCatchesUpAfterFirstBarrier() {
@@ -40,7 +40,7 @@ class CatchingUpTest {
     @Test
     void waitsForEntriesCommittedDuringSnapshotTransfer() {
         log.put(10);
-        look();
+        poll();
         // The snapshot takes 10 seconds, and is newer than the first barrier.
         host.simulation().runFor(Duration.ofMillis(500));
         long snapshot = log.put(1000);
@@ -49,12 +49,12 @@ class CatchingUpTest {
         assertThat(gaps).isEmpty();
         log.install(snapshot);
         host.simulation().runFor(Duration.ofMillis(20));
-        assertThat(log.answered()).isEqualTo(1);
+        assertThat(log.onResponse()).isEqualTo(1);
         assertThat(log.gap()).isGreaterThan(MAX_GAP);
         log.applyEvery(Duration.ofMillis(1), 5);
         run(Duration.ofSeconds(20));
         assertThat(gaps).hasSize(1);
-        assertThat(gaps.getFirst()).isLessThanOrEqualTo(CatchingUp.MOST_WAITING);
+        assertThat(gaps.getFirst()).isLessThanOrEqualTo(CatchUpDetector.MAX_APPLY_BACKLOG);
     }
 
     @Test
@@ -83,15 +83,15 @@ class CatchingUpTest {
         assertThat(log.barriers()).isZero();
     }
 
-    /** Polls every 2 ms, as {@link Upkeep} does. */
+    /** Polls every 2 ms, as {@link PeriodicMaintenance} does. */
     private void run(Duration span) {
         for (long i = 0; i < span.toMillis(); i += 2) {
-            look();
+            poll();
             host.simulation().runFor(Duration.ofMillis(2));
         }
     }
 
-    private void look() {
-        agent.offer(catchingUp::look);
+    private void poll() {
+        agent.offer(catchingUp::poll);
     }
 }

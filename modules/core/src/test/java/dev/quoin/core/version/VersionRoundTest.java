@@ -37,7 +37,7 @@ class VersionRoundTest {
     void detectsEarlyMemberByRejectedRpc() {
         PeerHub present = member(2, true);
         PeerHub early = member(3, false);
-        Map<Long, MemberVersion> versions = ask();
+        Map<Long, MemberVersion> versions = query();
         assertThat(versions).containsOnlyKeys(2L, 3L);
         assertThat(versions.get(2L))
                 .isEqualTo(new MemberVersion(VERSION, MemberVersion.NOT_DECIDED, StateRules.NEWEST, false));
@@ -50,7 +50,7 @@ class VersionRoundTest {
     @Test
     void omitsUnreachableMember() {
         member(2, true);
-        assertThat(ask()).containsOnlyKeys(2L);
+        assertThat(query()).containsOnlyKeys(2L);
     }
 
     @Test
@@ -67,11 +67,11 @@ class VersionRoundTest {
         }
     }
 
-    private Map<Long, MemberVersion> ask() {
-        List<Map<Long, MemberVersion>> answers = new ArrayList<>();
-        VersionRound.ask(asking, Map.of(2L, List.of(url(2)), 3L, List.of(url(3))), VERSION, answers::add);
-        simulation.runUntil("all have answered", () -> !answers.isEmpty(), Duration.ofMinutes(1));
-        return answers.getFirst();
+    private Map<Long, MemberVersion> query() {
+        List<Map<Long, MemberVersion>> replies = new ArrayList<>();
+        VersionRound.query(asking, Map.of(2L, List.of(url(2)), 3L, List.of(url(3))), VERSION, replies::add);
+        simulation.runUntil("all have answered", () -> !replies.isEmpty(), Duration.ofMinutes(1));
+        return replies.getFirst();
     }
 
     private PeerHub member(long id, boolean knowsTheQuestion) {
@@ -81,7 +81,7 @@ class VersionRoundTest {
         PeerHub hub = new PeerHub(network.connect(id));
         network.locate(url(id), id);
         if (knowsTheQuestion) {
-            VersionRpc.answer(hub, store, VERSION);
+            VersionRpc.respond(hub, store, VERSION);
         }
         hub.start(new Engine());
         return hub;
@@ -108,8 +108,8 @@ class VersionRoundTest {
         }
 
         @Override
-        public void called(String method, byte[] request, Completion<byte[]> answer) {
-            answer.failed(new ClusterException(Reason.REJECTED, "the consensus engine answers no question: " + method));
+        public void called(String method, byte[] request, Completion<byte[]> reply) {
+            reply.failed(new ClusterException(Reason.REJECTED, "the consensus engine answers no question: " + method));
         }
     }
 }

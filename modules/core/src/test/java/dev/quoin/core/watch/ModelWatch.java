@@ -20,11 +20,11 @@ final class ModelWatch {
     private final List<Event> unfinished = new ArrayList<>();
     private long next;
     /** The revision up to which the server has reported this watch as complete. */
-    private long told;
+    private long reportedRevision;
 
     private boolean created;
     private boolean inFragments;
-    private boolean cancelAsked;
+    private boolean cancelRequested;
     private boolean ended;
 
     ModelWatch(NavigableMap<Long, List<Event>> history, WatchCreateRequest request) {
@@ -46,8 +46,8 @@ final class ModelWatch {
         return request.getWatchId();
     }
 
-    void cancelAsked() {
-        cancelAsked = true;
+    void cancelRequested() {
+        cancelRequested = true;
     }
 
     void take(WatchResponse response, long compacted) {
@@ -58,7 +58,7 @@ final class ModelWatch {
             assertThat(response.getCanceled()).isFalse();
             created = true;
             next = request.getStartRevision() > 0 ? request.getStartRevision() : revision + 1;
-            told = request.getStartRevision() > 0 ? 0 : revision;
+            reportedRevision = request.getStartRevision() > 0 ? 0 : revision;
             return;
         }
         assertThat(created).as("the create response comes first").isTrue();
@@ -79,7 +79,7 @@ final class ModelWatch {
                     .as("next revision of a watch canceled as compacted")
                     .isLessThan(response.getCompactRevision());
         } else {
-            assertThat(cancelAsked).isTrue();
+            assertThat(cancelRequested).isTrue();
             assertThat(response.getCancelReason()).isEmpty();
         }
     }
@@ -87,9 +87,9 @@ final class ModelWatch {
     /** Checks that all events up to a progress revision have arrived. */
     void takeProgress(long revision) {
         assertThat(inFragments).isFalse();
-        assertThat(revision).as("progress does not go back").isGreaterThanOrEqualTo(told);
+        assertThat(revision).as("progress does not go back").isGreaterThanOrEqualTo(reportedRevision);
         assertThat(missing(revision)).as("progress overtakes no event").isEmpty();
-        told = revision;
+        reportedRevision = revision;
     }
 
     private void takeEvents(WatchResponse response, long compacted) {
@@ -107,7 +107,7 @@ final class ModelWatch {
         assertThat(unfinished).as("the next events, in order and in complete revisions").isEqualTo(expected);
         unfinished.clear();
         next = last + 1;
-        told = Math.max(told, response.getHeader().getRevision());
+        reportedRevision = Math.max(reportedRevision, response.getHeader().getRevision());
         assertThat(response.getHeader().getRevision()).isGreaterThanOrEqualTo(last);
         assertThat(missing(response.getHeader().getRevision()))
                 .as("all events up to the header revision have arrived")

@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Compares {@link WatcherIndex} and {@link Interest} with a linear search. */
+/** Compares {@link WatcherIndex} and {@link WatchedKeys} with a linear search. */
 class RangeTreeTest {
     private final Random random = new Random(42);
     private final WatcherIndex index = new WatcherIndex();
@@ -83,7 +83,7 @@ class RangeTreeTest {
             for (int i = random.nextInt(6); i >= 0; i--) {
                 all.add(watcher());
             }
-            Interest interest = new Interest(all);
+            WatchedKeys interest = new WatchedKeys(all);
             for (int i = 0; i < 20; i++) {
                 byte[] key = key();
                 assertThat(interest.includes(key)).isEqualTo(!expected(key).isEmpty());

@@ -24,8 +24,8 @@ final class TestCall extends MemoryCall {
     private final List<WatchResponse> responses = new ArrayList<>();
     private long window = Long.MAX_VALUE;
     private long unread;
-    private long mostUnread;
-    private int asked;
+    private long maxUnread;
+    private int requested;
     private CallListener listener;
     private StatusCode status;
     private String statusText;
@@ -56,8 +56,8 @@ final class TestCall extends MemoryCall {
     }
 
     private void deliver() {
-        while (listener != null && !cancelled && status == null && asked > 0 && !toServer.isEmpty()) {
-            asked--;
+        while (listener != null && !cancelled && status == null && requested > 0 && !toServer.isEmpty()) {
+            requested--;
             listener.onMessage(toServer.remove());
         }
     }
@@ -104,8 +104,8 @@ final class TestCall extends MemoryCall {
         return toServer.size();
     }
 
-    synchronized long mostUnread() {
-        return mostUnread;
+    synchronized long maxUnread() {
+        return maxUnread;
     }
 
     /** Returns the responses since the last call. */
@@ -143,7 +143,7 @@ final class TestCall extends MemoryCall {
                 largeMessage = null;
             }
             unread += message.length;
-            mostUnread = Math.max(mostUnread, unread);
+            maxUnread = Math.max(maxUnread, unread);
             notifyAll();
         }
     }
@@ -180,7 +180,7 @@ final class TestCall extends MemoryCall {
 
     @Override
     public synchronized void request(int messages) {
-        asked += messages;
+        requested += messages;
         deliver();
     }
 

@@ -51,7 +51,7 @@ final class WatchFixture {
     }
 
     WatchFixture(WatchLimits limits, SimHost host) {
-        this(limits, host, Tuning.USUAL.partBytes());
+        this(limits, host, Tuning.DEFAULT.partBytes());
     }
 
     /** Creates a fixture whose store commits requests in parts of {@code partBytes}. */
@@ -68,7 +68,7 @@ final class WatchFixture {
     }
 
     static Store openStore() {
-        return openStore(Tuning.USUAL.partBytes());
+        return openStore(Tuning.DEFAULT.partBytes());
     }
 
     private static Store openStore(int partBytes) {

@@ -84,7 +84,7 @@ class WatchLargeRevisionTest {
         assertThat(responses.getFirst().getHeader().getRevision()).isEqualTo(3);
         assertThat(events(responses.subList(0, 1))).isEqualTo(deletions());
         assertThat(events(responses.subList(1, 2))).containsExactly("4 put later=1");
-        assertThat(stream.mostUnread()).isLessThan(PAGE_BYTES + 100);
+        assertThat(stream.maxUnread()).isLessThan(PAGE_BYTES + 100);
         assertThat(fixture.hub.stats().slowWatches()).isZero();
     }
 

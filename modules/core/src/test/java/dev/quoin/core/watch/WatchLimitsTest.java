@@ -88,13 +88,13 @@ class WatchLimitsTest {
         fixture.settle();
         assertThat(stream.takeResponses()).hasSize(WatchStream.CREDIT);
         assertThat(stream.waitingRequests()).isEqualTo(100 - WatchStream.CREDIT);
-        int answered = WatchStream.CREDIT;
+        int onResponse = WatchStream.CREDIT;
         while (stream.waitingRequests() > 0) {
             stream.clientReads();
             fixture.settle();
-            answered += stream.takeResponses().size();
+            onResponse += stream.takeResponses().size();
         }
-        assertThat(answered).isEqualTo(100);
+        assertThat(onResponse).isEqualTo(100);
     }
 
     @Test

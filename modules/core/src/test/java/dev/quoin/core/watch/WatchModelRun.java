@@ -219,7 +219,7 @@ final class WatchModelRun {
         Client client = client();
         if (!client.ids.isEmpty()) {
             long id = client.ids.get(random.nextInt(client.ids.size()));
-            client.watches.get(id).cancelAsked();
+            client.watches.get(id).cancelRequested();
             client.call.clientSends(WatchFixture.cancelRequest(id));
         }
     }

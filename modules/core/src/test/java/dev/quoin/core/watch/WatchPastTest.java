@@ -132,7 +132,7 @@ class WatchPastTest {
         slow.slowDown(100);
         putThrough(100);
         assertThat(readAll(slow)).isEqualTo(puts(2, 100));
-        assertThat(slow.mostUnread()).as("one response beyond the window").isLessThan(1000);
+        assertThat(slow.maxUnread()).as("one response beyond the window").isLessThan(1000);
         putThrough(101);
         slow.clientReads();
         assertThat(events(fixture.responses(slow))).isEqualTo(puts(101, 101));
@@ -149,7 +149,7 @@ class WatchPastTest {
             slow.slowDown(100);
             putThrough(30);
             assertThat(readAll(slow)).hasSize(20 * 29);
-            assertThat(slow.mostUnread())
+            assertThat(slow.maxUnread())
                     .as("the window and one response that begins within it")
                     .isLessThan(100 + (limits == SMALL ? 1000 : 2000));
         }

@@ -49,7 +49,7 @@ public final class Client implements AutoCloseable {
         Channels.check(config.tls());
         Client client = new Client(config, Channels.open(config));
         try {
-            client.logIn(config.dialTimeout().isPositive() ? Limit.in(config.dialTimeout()) : Limit.none());
+            client.logIn(config.dialTimeout().isPositive() ? Deadline.in(config.dialTimeout()) : Deadline.none());
         } catch (RpcException e) {
             client.close();
             throw e;
@@ -57,7 +57,7 @@ public final class Client implements AutoCloseable {
         return client;
     }
 
-    private void logIn(Limit limit) throws RpcException {
+    private void logIn(Deadline limit) throws RpcException {
         Credentials who = config.credentials();
         if (!who.token().isEmpty()) {
             token = who.token();
@@ -92,19 +92,19 @@ public final class Client implements AutoCloseable {
      *
      * @throws RpcException if the cluster rejects the request or does not respond in time
      */
-    public <R extends Message> R call(EtcdMethods method, Message request, Class<R> answer, Limit limit)
+    public <R extends Message> R call(EtcdMethods method, Message request, Class<R> response, Deadline limit)
             throws RpcException {
         checkSize(request);
         for (int attempt = 1; ; attempt++) {
             try {
-                return answer.cast(ClientCalls.blockingUnaryCall(
+                return response.cast(ClientCalls.blockingUnaryCall(
                         ClientInterceptors.intercept(channel, new Headers(headers(false))),
                         Methods.descriptor(method),
                         options(limit),
                         request));
             } catch (StatusRuntimeException e) {
                 RpcException failure = RpcException.of(e.getStatus());
-                if (limit.isOver() || attempt == ATTEMPTS) {
+                if (limit.isExpired() || attempt == ATTEMPTS) {
                     throw failure;
                 }
                 if (mustLogInAgain(method, failure)) {
@@ -118,24 +118,24 @@ public final class Client implements AutoCloseable {
     }
 
     /** Calls a server-streaming method. */
-    public <R extends Message> Answers<R> stream(EtcdMethods method, Message request, Class<R> answer, Limit limit)
+    public <R extends Message> ResponseStream<R> stream(EtcdMethods method, Message request, Class<R> response, Deadline limit)
             throws RpcException {
         logIn(limit);
-        return new Answers<>(
+        return new ResponseStream<>(
                 ClientCalls.blockingServerStreamingCall(
                         ClientInterceptors.intercept(channel, new Headers(headers(false))),
                         Methods.descriptor(method),
                         options(limit),
                         request),
-                answer);
+                response);
     }
 
     /** Opens a bidirectional stream that requires a leader: the member closes it if the cluster has none. */
-    <R extends Message> Duplex<R> duplex(EtcdMethods method, Class<R> answer) throws RpcException {
-        logIn(Limit.in(config.dialTimeout().isPositive() ? config.dialTimeout() : java.time.Duration.ofSeconds(5)));
+    <R extends Message> Duplex<R> duplex(EtcdMethods method, Class<R> response) throws RpcException {
+        logIn(Deadline.in(config.dialTimeout().isPositive() ? config.dialTimeout() : java.time.Duration.ofSeconds(5)));
         ClientCall<Message, Message> call =
                 channel.newCall(Methods.descriptor(method), CallOptions.DEFAULT.withWaitForReady());
-        return new Duplex<>(call, headers(true), answer);
+        return new Duplex<>(call, headers(true), response);
     }
 
     private boolean mustLogInAgain(EtcdMethods method, RpcException failure) {
@@ -147,11 +147,11 @@ public final class Client implements AutoCloseable {
     }
 
     private void checkSize(Message request) throws RpcException {
-        int most = config.maxSend() > 0 ? config.maxSend() : DEFAULT_MAX_SEND;
+        int max = config.maxSend() > 0 ? config.maxSend() : DEFAULT_MAX_SEND;
         int size = request.getSerializedSize();
-        if (size > most) {
+        if (size > max) {
             throw RpcException.of(Status.RESOURCE_EXHAUSTED.withDescription(
-                    "trying to send message larger than max (" + size + " vs. " + most + ")"));
+                    "trying to send message larger than max (" + size + " vs. " + max + ")"));
         }
     }
 
@@ -167,13 +167,13 @@ public final class Client implements AutoCloseable {
         return headers;
     }
 
-    private static CallOptions options(Limit limit) {
+    private static CallOptions options(Deadline limit) {
         CallOptions options = CallOptions.DEFAULT.withWaitForReady();
         return limit.isBounded() ? options.withDeadlineAfter(limit.nanosLeft(), TimeUnit.NANOSECONDS) : options;
     }
 
     /** Backs off after every n-th attempt, where n is a majority of the endpoints. */
-    private void pause(int attempt, Limit limit) {
+    private void pause(int attempt, Deadline limit) {
         int quorum = config.endpoints().size() / 2 + 1;
         if (attempt % quorum != 0) {
             return;

@@ -21,7 +21,7 @@ final class Duplex<R extends Message> implements AutoCloseable {
     private volatile @Nullable RpcException failure;
 
     private sealed interface Event {
-        record Answer(Message message) implements Event {}
+        record Response(Message message) implements Event {}
 
         record End(Status status) implements Event {}
     }
@@ -36,7 +36,7 @@ final class Duplex<R extends Message> implements AutoCloseable {
     private final class Receiver extends ClientCall.Listener<Message> {
         @Override
         public void onMessage(Message message) {
-            events.add(new Event.Answer(message));
+            events.add(new Event.Response(message));
         }
 
         @Override
@@ -58,17 +58,17 @@ final class Duplex<R extends Message> implements AutoCloseable {
      * @throws RpcException if the stream has ended
      */
     @Nullable
-    R next(Duration patience) throws RpcException, InterruptedException {
+    R next(Duration timeout) throws RpcException, InterruptedException {
         RpcException before = failure;
         if (before != null) {
             throw before;
         }
-        Event event = events.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
+        Event event = events.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
         switch (event) {
             case null -> {
                 return null;
             }
-            case Event.Answer(Message message) -> {
+            case Event.Response(Message message) -> {
                 call.request(1);
                 return type.cast(message);
             }

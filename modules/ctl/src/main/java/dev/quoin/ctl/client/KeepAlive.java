@@ -27,20 +27,20 @@ public final class KeepAlive {
     }
 
     /** Renews a lease once. */
-    public static LeaseKeepAliveResponse once(Client client, long lease, Limit limit) throws RpcException {
+    public static LeaseKeepAliveResponse once(Client client, long lease, Deadline limit) throws RpcException {
         LeaseKeepAliveRequest request =
                 LeaseKeepAliveRequest.newBuilder().setID(lease).build();
         try (Duplex<LeaseKeepAliveResponse> stream =
                 client.duplex(EtcdMethods.LEASE_KEEP_ALIVE, LeaseKeepAliveResponse.class)) {
             stream.send(request);
-            LeaseKeepAliveResponse answer = stream.next(Duration.ofNanos(Math.max(1, limit.nanosLeft())));
-            if (answer == null) {
+            LeaseKeepAliveResponse response = stream.next(Duration.ofNanos(Math.max(1, limit.nanosLeft())));
+            if (response == null) {
                 throw RpcException.of(Status.DEADLINE_EXCEEDED);
             }
-            if (answer.getTTL() <= 0) {
+            if (response.getTTL() <= 0) {
                 throw RpcException.of(Status.NOT_FOUND.withDescription(EtcdError.LEASE_NOT_FOUND.text()));
             }
-            return answer;
+            return response;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw RpcException.of(Status.CANCELLED);
@@ -48,10 +48,10 @@ public final class KeepAlive {
     }
 
     /** Renews the lease until it no longer exists, no response arrives for a full TTL, or {@link #stop} is called. */
-    public void run(Consumer<LeaseKeepAliveResponse> onAnswer) throws RpcException {
+    public void run(Consumer<LeaseKeepAliveResponse> onResponse) throws RpcException {
         try {
             while (!isOver()) {
-                if (renewUntilFailure(onAnswer)) {
+                if (renewUntilFailure(onResponse)) {
                     return;
                 }
                 TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
@@ -71,22 +71,22 @@ public final class KeepAlive {
     }
 
     /** Renews the lease on one stream. Returns false if the stream failed, or true if renewal is finished. */
-    private boolean renewUntilFailure(Consumer<LeaseKeepAliveResponse> onAnswer) throws InterruptedException {
+    private boolean renewUntilFailure(Consumer<LeaseKeepAliveResponse> onResponse) throws InterruptedException {
         try (Duplex<LeaseKeepAliveResponse> stream =
                 client.duplex(EtcdMethods.LEASE_KEEP_ALIVE, LeaseKeepAliveResponse.class)) {
             stream.send(request);
             while (!isOver()) {
-                LeaseKeepAliveResponse answer = stream.next(PAUSE);
-                if (answer == null) {
+                LeaseKeepAliveResponse response = stream.next(PAUSE);
+                if (response == null) {
                     continue;
                 }
-                if (answer.getTTL() <= 0) {
+                if (response.getTTL() <= 0) {
                     return true;
                 }
-                long life = TimeUnit.SECONDS.toNanos(answer.getTTL());
-                end = System.nanoTime() + life;
-                onAnswer.accept(answer);
-                waitOut(life / 3);
+                long ttlNanos = TimeUnit.SECONDS.toNanos(response.getTTL());
+                end = System.nanoTime() + ttlNanos;
+                onResponse.accept(response);
+                waitOut(ttlNanos / 3);
                 stream.send(request);
             }
         } catch (RpcException e) {

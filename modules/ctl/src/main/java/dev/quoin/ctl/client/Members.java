@@ -68,9 +68,9 @@ final class Members extends NameResolverProvider {
         }
 
         @Override
-        public void start(Listener2 toTell) {
-            listener = toTell;
-            resolve(toTell);
+        public void start(Listener2 target) {
+            listener = target;
+            resolve(target);
         }
 
         @Override
@@ -81,12 +81,12 @@ final class Members extends NameResolverProvider {
         }
 
         /** Resolves the endpoints. DNS lookups block, so host names are resolved on the offload executor. */
-        private void resolve(Listener2 toTell) {
+        private void resolve(Listener2 target) {
             boolean numeric = endpoints.stream().allMatch(each -> each.socket() || isNumeric(each.host()));
             if (numeric || executor == null) {
-                toTell.onResult(groups());
+                target.onResult(groups());
             } else {
-                executor.execute(() -> toTell.onResult(groups()));
+                executor.execute(() -> target.onResult(groups()));
             }
         }
 

@@ -44,8 +44,8 @@ public final class RpcException extends Exception {
     }
 
     static RpcException of(Status status) {
-        String said = status.getDescription();
-        String description = said == null ? "" : goText(said);
+        String message = status.getDescription();
+        String description = message == null ? "" : goText(message);
         if (TEXTS.contains(description)) {
             return new RpcException(description, status.getCode(), description);
         }

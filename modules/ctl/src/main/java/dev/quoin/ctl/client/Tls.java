@@ -23,7 +23,7 @@ final class Tls {
             SslContextBuilder builder = GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK);
             identity(config, builder);
             if (config.skipVerify()) {
-                builder.trustManager(new TrustAnybody());
+                builder.trustManager(new InsecureTrustManager());
             } else if (!config.caFile().isEmpty()) {
                 builder.trustManager(trust(Raw.text(config.caFile())));
             }

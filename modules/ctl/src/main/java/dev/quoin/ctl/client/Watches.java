@@ -45,7 +45,7 @@ public final class Watches implements AutoCloseable {
             this.listener = listener;
         }
 
-        void goOnAt(long revision) {
+        void resumeAt(long revision) {
             request = request.toBuilder().setStartRevision(revision).build();
         }
     }
@@ -76,11 +76,11 @@ public final class Watches implements AutoCloseable {
     public synchronized void requestProgress() {
         progressWanted = true;
         if (stream != null) {
-            askProgress(stream);
+            sendProgressRequest(stream);
         }
     }
 
-    private static void askProgress(Duplex<WatchResponse> to) {
+    private static void sendProgressRequest(Duplex<WatchResponse> to) {
         to.send(WatchRequest.newBuilder()
                 .setProgressRequest(WatchProgressRequest.getDefaultInstance())
                 .build());
@@ -121,7 +121,7 @@ public final class Watches implements AutoCloseable {
         starting.addAll(again);
         again.forEach(watch -> create(fresh, watch));
         if (progressWanted) {
-            askProgress(fresh);
+            sendProgressRequest(fresh);
         }
         stream = fresh;
         return fresh;
@@ -131,13 +131,13 @@ public final class Watches implements AutoCloseable {
         while (!closed && !isDone()) {
             WatchResponse response = from.next(PAUSE);
             if (response != null) {
-                tell(response);
+                dispatch(response);
             }
         }
     }
 
-    private void tell(WatchResponse response) {
-        List<Watch> told = new ArrayList<>();
+    private void dispatch(WatchResponse response) {
+        List<Watch> targets = new ArrayList<>();
         synchronized (this) {
             if (response.getCreated()) {
                 Watch watch = starting.poll();
@@ -145,7 +145,7 @@ public final class Watches implements AutoCloseable {
                     return;
                 }
                 if (watch.request.getStartRevision() == 0) {
-                    watch.goOnAt(response.getHeader().getRevision() + 1);
+                    watch.resumeAt(response.getHeader().getRevision() + 1);
                 }
                 running.put(response.getWatchId(), watch);
                 if (!response.getCanceled()) {
@@ -154,40 +154,40 @@ public final class Watches implements AutoCloseable {
             }
             if (response.getWatchId() == -1 && !response.getCanceled()) {
                 progressWanted = false;
-                told.addAll(running.values());
+                targets.addAll(running.values());
             } else {
                 Watch watch = running.get(response.getWatchId());
                 if (watch != null) {
-                    told.add(watch);
+                    targets.add(watch);
                 }
             }
-            told.forEach(watch -> advance(watch, response));
+            targets.forEach(watch -> advance(watch, response));
             if (response.getCanceled()) {
                 running.remove(response.getWatchId());
             }
         }
-        told.forEach(watch -> watch.listener.accept(WatchEvent.of(response)));
+        targets.forEach(watch -> watch.listener.accept(WatchEvent.of(response)));
     }
 
     private static void advance(Watch watch, WatchResponse response) {
         int events = response.getEventsCount();
         if (events > 0) {
-            watch.goOnAt(response.getEvents(events - 1).getKv().getModRevision() + 1);
+            watch.resumeAt(response.getEvents(events - 1).getKv().getModRevision() + 1);
         } else if (!response.getCanceled() && response.getHeader().getRevision() >= watch.request.getStartRevision()) {
-            watch.goOnAt(response.getHeader().getRevision() + 1);
+            watch.resumeAt(response.getHeader().getRevision() + 1);
         }
     }
 
     private void fail(RpcException failure) {
-        List<Watch> told;
+        List<Watch> targets;
         synchronized (this) {
-            told = new ArrayList<>(running.values());
-            told.addAll(starting);
+            targets = new ArrayList<>(running.values());
+            targets.addAll(starting);
             running.clear();
             starting.clear();
         }
         WatchResponse end = WatchResponse.newBuilder().setCanceled(true).build();
-        told.forEach(watch -> watch.listener.accept(new WatchEvent(end, failure.text())));
+        targets.forEach(watch -> watch.listener.accept(new WatchEvent(end, failure.text())));
     }
 
     @Override

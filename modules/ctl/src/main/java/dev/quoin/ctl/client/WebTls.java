@@ -42,7 +42,7 @@ public final class WebTls {
     private static TrustManager @org.jspecify.annotations.Nullable [] trust(TlsConfig config)
             throws GeneralSecurityException, IOException, TlsException {
         if (config.skipVerify()) {
-            return new TrustManager[] {new TrustAnybody()};
+            return new TrustManager[] {new InsecureTrustManager()};
         }
         return config.caFile().isEmpty()
                 ? null

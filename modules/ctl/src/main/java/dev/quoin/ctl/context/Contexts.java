@@ -69,10 +69,10 @@ public final class Contexts {
         if (named != null && !named.isEmpty()) {
             return Path.of(named);
         }
-        String folder = System.getenv("XDG_CONFIG_HOME");
-        Path base = folder == null || folder.isEmpty()
+        String directory = System.getenv("XDG_CONFIG_HOME");
+        Path base = directory == null || directory.isEmpty()
                 ? Path.of(System.getProperty("user.home", "."), ".config")
-                : Path.of(folder);
+                : Path.of(directory);
         return base.resolve("quoin").resolve("contexts.json");
     }
 
@@ -155,10 +155,10 @@ public final class Contexts {
     }
 
     private void write(Content content) throws IOException {
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder != null && !Files.isDirectory(folder)) {
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory != null && !Files.isDirectory(directory)) {
             Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
         Path next = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(next);

@@ -58,7 +58,7 @@ public final class DiscoveryTool implements ToolProvider {
         try (Client client = Client.open(ConfigReader.read(arguments.flags()))) {
             Registry registry =
                     new Registry(client, arguments.word(0), arguments.flags().duration("command-timeout"));
-            return Raw.text(new Entry(registry, arguments.word(1), arguments.word(2)).join());
+            return Raw.text(new Registration(registry, arguments.word(1), arguments.word(2)).join());
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.quoin.ctl.discovery;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.client.WatchEvent;
 import dev.quoin.ctl.client.Watches;
@@ -29,12 +29,12 @@ final class Registry {
 
     private final Client client;
     private final String token;
-    private final Duration patience;
+    private final Duration timeout;
 
-    Registry(Client client, String token, Duration patience) {
+    Registry(Client client, String token, Duration timeout) {
         this.client = client;
         this.token = token;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     String member(String id) {
@@ -48,15 +48,15 @@ final class Registry {
     /** Returns the expected cluster size. */
     int size() throws RpcException, DiscoveryException {
         String key = PREFIX + token + "/_config/size";
-        RangeResponse answer = client.call(
+        RangeResponse response = client.call(
                 EtcdMethods.KV_RANGE,
                 RangeRequest.newBuilder().setKey(Bytes.of(key)).build(),
                 RangeResponse.class,
-                Limit.in(patience));
-        if (answer.getKvsCount() == 0) {
+                Deadline.in(timeout));
+        if (response.getKvsCount() == 0) {
             throw new DiscoveryException("discovery: size key not found: " + key);
         }
-        String value = Bytes.raw(answer.getKvs(0).getValue());
+        String value = Bytes.raw(response.getKvs(0).getValue());
         if (!value.matches("\\+?0*[1-9]\\d{0,8}")) {
             throw new DiscoveryException("discovery: size key is bad: " + key + " is \"" + value + "\"");
         }
@@ -66,13 +66,13 @@ final class Registry {
     /** Passes each registered member to the listener, and returns the revision of the read. */
     long list(Consumer<KeyValue> listener) throws RpcException {
         ByteString first = Bytes.of(members());
-        RangeResponse answer = client.call(
+        RangeResponse response = client.call(
                 EtcdMethods.KV_RANGE,
                 RangeRequest.newBuilder().setKey(first).setRangeEnd(end()).build(),
                 RangeResponse.class,
-                Limit.in(patience));
-        answer.getKvsList().forEach(listener);
-        return answer.getHeader().getRevision();
+                Deadline.in(timeout));
+        response.getKvsList().forEach(listener);
+        return response.getHeader().getRevision();
     }
 
     /** Returns the range end for the member keys: their prefix with its last byte incremented. */
@@ -81,12 +81,12 @@ final class Registry {
         return Bytes.of(prefix.substring(0, prefix.length() - 1) + (char) (prefix.charAt(prefix.length() - 1) + 1));
     }
 
-    void enter(String key, String text) throws RpcException {
+    void register(String key, String text) throws RpcException {
         PutRequest request = PutRequest.newBuilder()
                 .setKey(Bytes.of(key))
                 .setValue(Bytes.of(text))
                 .build();
-        client.call(EtcdMethods.KV_PUT, request, PutResponse.class, Limit.in(patience));
+        client.call(EtcdMethods.KV_PUT, request, PutResponse.class, Deadline.in(timeout));
     }
 
     /** Adds members that register from the given revision on, until the cluster is complete or the watch ends. */
@@ -97,12 +97,12 @@ final class Registry {
                 .setStartRevision(revision)
                 .build();
         try (Watches watches = new Watches(client)) {
-            watches.add(request, event -> tell(event, found, watches));
+            watches.add(request, event -> onEvent(event, found, watches));
             watches.run();
         }
     }
 
-    private static void tell(WatchEvent event, RegisteredMembers found, Watches watches) {
+    private static void onEvent(WatchEvent event, RegisteredMembers found, Watches watches) {
         event.response().getEventsList().stream()
                 .filter(each -> each.getType() == Event.EventType.PUT)
                 .forEach(each -> found.add(each.getKv()));

@@ -208,7 +208,7 @@ final class FieldsPrinter extends Printer {
     }
 
     @Override
-    public void auth(Message response, @Nullable String said) {
+    public void auth(Message response, @Nullable String message) {
         Object header = response.getField(response.getDescriptorForType().findFieldByName("header"));
         header((ResponseHeader) header);
     }

@@ -187,7 +187,7 @@ final class JsonPrinter extends Printer {
     }
 
     @Override
-    public void auth(Message response, @org.jspecify.annotations.Nullable String said) {
+    public void auth(Message response, @org.jspecify.annotations.Nullable String message) {
         other(response);
     }
 }

@@ -155,9 +155,9 @@ public abstract class Printer {
     /**
      * Prints the response to a change of users or roles.
      *
-     * @param said the confirmation that the simple format prints, or null if there is none
+     * @param message the confirmation that the simple format prints, or null if there is none
      */
-    public void auth(Message response, @Nullable String said) {
+    public void auth(Message response, @Nullable String message) {
         other(response);
     }
 

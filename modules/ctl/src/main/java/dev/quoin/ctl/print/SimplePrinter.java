@@ -184,8 +184,8 @@ final class SimplePrinter extends Printer {
     }
 
     @Override
-    public void auth(Message response, @Nullable String said) {
-        out.println(said);
+    public void auth(Message response, @Nullable String message) {
+        out.println(message);
     }
 
     @Override

@@ -75,11 +75,11 @@ public final class ConfigReader {
     }
 
     private static Credentials credentials(Flags flags) {
-        return who(flags.text("user"), flags.text("password"), flags.text("auth-jwt-token"), "Password: ");
+        return resolveCredentials(flags.text("user"), flags.text("password"), flags.text("auth-jwt-token"), "Password: ");
     }
 
     /** Builds credentials from a token or from {@code name[:password]}, and prompts for a missing password. */
-    public static Credentials who(String user, String password, String token, String prompt) {
+    public static Credentials resolveCredentials(String user, String password, String token, String prompt) {
         if (!token.isEmpty()) {
             return new Credentials("", "", token);
         } else if (user.isEmpty()) {

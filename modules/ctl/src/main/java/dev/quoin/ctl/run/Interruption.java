@@ -22,12 +22,12 @@ public final class Interruption {
      * Installs the signal handlers. Call this only after any password prompt: during the prompt, a signal must
      * terminate the process normally so that terminal echo is restored.
      *
-     * @param patience how long to defer a signal while the command has not reached the cluster
+     * @param timeout how long to defer a signal while the command has not reached the cluster
      */
-    public static Interruption begin(Duration patience) {
+    public static Interruption begin(Duration timeout) {
         Interruption interruption = new Interruption(Signals.take());
         interruption.signal.thenAccept(
-                number -> CompletableFuture.delayedExecutor(patience.toNanos(), TimeUnit.NANOSECONDS)
+                number -> CompletableFuture.delayedExecutor(timeout.toNanos(), TimeUnit.NANOSECONDS)
                         .execute(() -> interruption.end(number)));
         return interruption;
     }

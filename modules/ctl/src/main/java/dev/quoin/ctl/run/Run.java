@@ -6,7 +6,7 @@ import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flags;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.ClientConfig;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.client.TlsException;
 import dev.quoin.ctl.print.Printer;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The context of one command invocation: its arguments, cluster connection and output streams. */
 public final class Run {
     private final Arguments arguments;
-    private final Limit limit;
+    private final Deadline limit;
     private @Nullable ClientConfig config;
 
     /** Creates the context. Flags that are not on the command line come from the environment or a stored context. */
@@ -28,7 +28,7 @@ public final class Run {
         if (flags().on("debug")) {
             Environment.show(arguments, System.err);
         }
-        this.limit = Limit.in(flags().duration("command-timeout"));
+        this.limit = Deadline.in(flags().duration("command-timeout"));
     }
 
     /** An operation that calls a cluster. */
@@ -97,13 +97,13 @@ public final class Run {
     }
 
     /** Returns the deadline that the calls of this invocation share. */
-    public Limit limit() {
+    public Deadline limit() {
         return limit;
     }
 
     /** Returns a new deadline of {@code --command-timeout} from now. */
-    public Limit freshLimit() {
-        return Limit.in(flags().duration("command-timeout"));
+    public Deadline freshLimit() {
+        return Deadline.in(flags().duration("command-timeout"));
     }
 
     public PrintStream out() {

@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * so the description may come from the exception's type or cause.
  */
 public final class Reason {
-    private static final int MOST_CAUSES = 10;
+    private static final int MAX_CAUSES = 10;
 
     private Reason() {}
 
     /** Returns the description of the first informative exception in the cause chain. */
     public static String of(Throwable failure) {
         Throwable each = failure;
-        for (int i = 0; i < MOST_CAUSES && each != null; i++) {
+        for (int i = 0; i < MAX_CAUSES && each != null; i++) {
             String words = words(each);
             if (words != null) {
                 return words;

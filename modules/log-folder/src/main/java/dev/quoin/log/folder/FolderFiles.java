@@ -21,18 +21,18 @@ final class FolderFiles implements AutoCloseable {
     /** One lock per directory within this process, because file locks only exclude other processes. */
     private static final Map<Path, Lock> LOCKS = new ConcurrentHashMap<>();
 
-    private final Path folder;
+    private final Path directory;
     private final Lock lock;
     private final Segments segments;
     private final FileChannel head;
     private @Nullable SegmentReader reader;
 
-    FolderFiles(Path folder) throws IOException {
-        this.folder = folder;
-        this.lock = LOCKS.computeIfAbsent(folder, path -> new ReentrantLock());
-        this.segments = new Segments(folder);
+    FolderFiles(Path directory) throws IOException {
+        this.directory = directory;
+        this.lock = LOCKS.computeIfAbsent(directory, path -> new ReentrantLock());
+        this.segments = new Segments(directory);
         this.head = FileChannel.open(
-                folder.resolve("head"), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                directory.resolve("head"), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
     /** An update of the head, which runs under the append lock. */
@@ -45,7 +45,7 @@ final class FolderFiles implements AutoCloseable {
         // Closing any channel to a file releases the process's lock on it, so only the holder of the in-process lock
         // may open this file.
         try (FileChannel file =
-                        FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                        FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock held = file.lock()) {
             Head next = change.make(Head.read(head));
             next.write(head);
@@ -71,7 +71,7 @@ final class FolderFiles implements AutoCloseable {
         if (known > now.last()) {
             throw new ClusterException(
                     Reason.CORRUPT,
-                    "the log in " + folder + " ends at " + now.last() + ", and held " + known
+                    "the log in " + directory + " ends at " + now.last() + ", and held " + known
                             + " before: it has lost records");
         }
     }

@@ -24,20 +24,20 @@ import org.jspecify.annotations.Nullable;
 final class FolderLog implements SharedLog {
     private static final int INBOX = 1024;
     /** Polling interval, because some file systems send no change notifications. */
-    private static final long LOOK_AGAIN_MILLIS = 250;
+    private static final long POLL_MILLIS = 250;
 
-    private final Path folder;
+    private final Path directory;
     private final FolderFiles files;
     private final WatchService changes;
     private final Agent appending;
     private final Agent reading;
     private volatile boolean closed;
 
-    FolderLog(Host host, Path folder) throws IOException {
-        this.folder = folder;
-        files = new FolderFiles(folder);
-        changes = folder.getFileSystem().newWatchService();
-        folder.register(changes, StandardWatchEventKinds.ENTRY_MODIFY);
+    FolderLog(Host host, Path directory) throws IOException {
+        this.directory = directory;
+        files = new FolderFiles(directory);
+        changes = directory.getFileSystem().newWatchService();
+        directory.register(changes, StandardWatchEventKinds.ENTRY_MODIFY);
         appending = host.startAgent("folder-log-append", INBOX, () -> {});
         reading = host.startAgent("folder-log-read", INBOX, () -> {});
     }
@@ -64,18 +64,18 @@ final class FolderLog implements SharedLog {
                 done.failed(e);
                 return;
             } catch (IOException e) {
-                done.failed(new ClusterException(unknown, folder + ": " + e.getMessage(), e));
+                done.failed(new ClusterException(unknown, directory + ": " + e.getMessage(), e));
                 return;
             }
             done.done(result);
         });
         if (!taken) {
-            done.failed(closed ? stopped() : new ClusterException(Reason.IO, folder + ": too many pending calls"));
+            done.failed(closed ? stopped() : new ClusterException(Reason.IO, directory + ": too many pending calls"));
         }
     }
 
     private ClusterException stopped() {
-        return new ClusterException(Reason.STOPPED, "the log in " + folder + " is closed");
+        return new ClusterException(Reason.STOPPED, "the log in " + directory + " is closed");
     }
 
     @Override
@@ -105,7 +105,7 @@ final class FolderLog implements SharedLog {
 
     private void await() {
         try {
-            WatchKey key = changes.poll(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+            WatchKey key = changes.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
             if (key != null) {
                 key.pollEvents();
                 key.reset();

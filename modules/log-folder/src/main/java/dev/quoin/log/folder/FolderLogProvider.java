@@ -34,12 +34,12 @@ public final class FolderLogProvider implements SharedLogProvider {
 
     @Override
     public SharedLog open(ConfigValues config, SharedLogContext context) {
-        Path folder = Path.of(config.text("path"));
+        Path directory = Path.of(config.text("path"));
         try {
-            Files.createDirectories(folder);
-            return new FolderLog(context.host(), folder.toRealPath());
+            Files.createDirectories(directory);
+            return new FolderLog(context.host(), directory.toRealPath());
         } catch (IOException e) {
-            throw new ConfigException("--folder-path " + folder + ": " + e.getMessage());
+            throw new ConfigException("--folder-path " + directory + ": " + e.getMessage());
         }
     }
 }

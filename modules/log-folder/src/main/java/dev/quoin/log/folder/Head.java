@@ -19,12 +19,12 @@ record Head(long version, long first, long last, long segment, long size) {
     static final Head EMPTY = new Head(0, 1, 0, 1, 0);
 
     private static final int BYTES = 5 * Long.BYTES + Integer.BYTES;
-    private static final int PLACE = 4096;
+    private static final int SLOT_BYTES = 4096;
 
     /** Reads the newer of the two slots. Returns {@link #EMPTY} if neither is valid. */
     static Head read(FileChannel file) throws IOException {
         Head one = read(file, 0);
-        Head other = read(file, PLACE);
+        Head other = read(file, SLOT_BYTES);
         return one.version > other.version ? one : other;
     }
 
@@ -51,7 +51,7 @@ record Head(long version, long first, long last, long segment, long size) {
         ByteBuffer out = ByteBuffer.allocate(BYTES);
         out.putLong(version).putLong(first).putLong(last).putLong(segment).putLong(size);
         out.putInt(sum(out)).flip();
-        long at = version % 2 * PLACE;
+        long at = version % 2 * SLOT_BYTES;
         while (out.hasRemaining()) {
             file.write(out, at + out.position());
         }

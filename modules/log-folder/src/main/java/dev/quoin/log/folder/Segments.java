@@ -14,22 +14,22 @@ import java.util.stream.Stream;
 final class Segments {
     private static final String ENDING = ".log";
     /** A new segment starts once the current one reaches this size. */
-    private static final long MOST_BYTES = 16L << 20;
+    private static final long MAX_BYTES = 16L << 20;
 
-    private final Path folder;
+    private final Path directory;
 
-    Segments(Path folder) {
-        this.folder = folder;
+    Segments(Path directory) {
+        this.directory = directory;
     }
 
     private Path file(long first) {
-        return folder.resolve(String.format(Locale.ROOT, "%016x", first) + ENDING);
+        return directory.resolve(String.format(Locale.ROOT, "%016x", first) + ENDING);
     }
 
     /** Durably appends records after the given head, and returns the new head that includes them. */
     Head append(Head head, List<byte[]> records) throws IOException {
         cutOff(head);
-        boolean full = head.size() >= MOST_BYTES;
+        boolean full = head.size() >= MAX_BYTES;
         long segment = full ? head.last() + 1 : head.segment();
         long at = full ? 0 : head.size();
         boolean made = !Files.exists(file(segment));
@@ -44,7 +44,7 @@ final class Segments {
             file.force(false);
         }
         if (made) {
-            syncFolder();
+            syncDirectory();
         }
         return new Head(head.version() + 1, head.first(), head.last() + records.size(), segment, at);
     }
@@ -59,8 +59,8 @@ final class Segments {
         }
     }
 
-    private void syncFolder() throws IOException {
-        try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
+    private void syncDirectory() throws IOException {
+        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
             names.force(true);
         }
     }
@@ -80,12 +80,12 @@ final class Segments {
         long first = list().stream()
                 .filter(begin -> begin <= position)
                 .reduce((one, next) -> next)
-                .orElseThrow(() -> new IOException("no file of " + folder + " holds position " + position));
+                .orElseThrow(() -> new IOException("no file of " + directory + " holds position " + position));
         return new SegmentReader(FileChannel.open(file(first), StandardOpenOption.READ), first);
     }
 
     private List<Long> list() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.map(path -> path.getFileName().toString())
                     .filter(name -> name.matches("[0-9a-f]{16}" + ENDING))
                     .map(name -> Long.parseLong(name, 0, 16, 16))

@@ -13,7 +13,7 @@ import java.util.List;
 
 /** The Kafka log. One thread appends and trims, and another reads. */
 final class KafkaLog implements SharedLog {
-    private static final int MOST_WAITING = 4096;
+    private static final int MAX_PENDING = 4096;
 
     private final Brokers brokers;
     private final Topic topic;
@@ -29,61 +29,61 @@ final class KafkaLog implements SharedLog {
         KnownEnd knownEnd = new KnownEnd(brokers, topic);
         writer = new Writer(brokers, topic, knownEnd);
         reader = new LogReader(brokers, topic, knownEnd);
-        writing = host.startAgent("log-append", MOST_WAITING, writer::flush);
+        writing = host.startAgent("log-append", MAX_PENDING, writer::flush);
         reading = host.startAgent("log-read", 2, () -> {});
     }
 
     @Override
     public void append(long known, List<byte[]> records, Completion<Long> done) {
-        Completion<Long> answer = orStopped(done);
-        if (!writing.offer(() -> writer.add(known, records, answer))) {
-            answer.failed(overloaded());
+        Completion<Long> completion = orStopped(done);
+        if (!writing.offer(() -> writer.add(known, records, completion))) {
+            completion.failed(overloaded());
         }
     }
 
     @Override
     public void read(long after, int maxBytes, Completion<LogBatch> done) {
-        Completion<LogBatch> answer = orStopped(done);
+        Completion<LogBatch> completion = orStopped(done);
         Runnable task = () -> {
             LogBatch batch;
             try {
                 batch = reader.read(after, maxBytes);
             } catch (ClusterException e) {
-                answer.failed(e);
+                completion.failed(e);
                 return;
             }
-            answer.done(batch);
+            completion.done(batch);
         };
         if (!reading.offer(task)) {
-            answer.failed(overloaded());
+            completion.failed(overloaded());
         }
     }
 
     @Override
     public void trim(long upTo, Completion<Long> done) {
-        Completion<Long> answer = orStopped(done);
-        if (!writing.offer(() -> trimNow(upTo, answer))) {
-            answer.failed(overloaded());
+        Completion<Long> completion = orStopped(done);
+        if (!writing.offer(() -> trimNow(upTo, completion))) {
+            completion.failed(overloaded());
         }
     }
 
-    private void trimNow(long upTo, Completion<Long> answer) {
+    private void trimNow(long upTo, Completion<Long> completion) {
         try {
             topic.require();
             topic.trim(upTo).whenComplete((nothing, failure) -> {
                 if (failure == null) {
-                    answer.done(upTo);
+                    completion.done(upTo);
                 } else {
-                    answer.failed(brokers.failure(Reason.IO, failure));
+                    completion.failed(brokers.failure(Reason.IO, failure));
                 }
             });
         } catch (ClusterException e) {
-            answer.failed(e);
+            completion.failed(e);
         }
     }
 
     private ClusterException overloaded() {
-        return brokers.failure(Reason.IO, "more than " + MOST_WAITING + " requests are pending");
+        return brokers.failure(Reason.IO, "more than " + MAX_PENDING + " requests are pending");
     }
 
     /** Reports every failure after close as STOPPED, because Kafka's clients then fail in various ways. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads with Kafka's consumer. Not thread-safe, except for {@link #wake}. */
 final class LogReader implements AutoCloseable {
-    private static final Duration FAREWELL = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Brokers brokers;
     private final Topic topic;
@@ -79,11 +79,11 @@ final class LogReader implements AutoCloseable {
     }
 
     private void poll(KafkaConsumer<byte[], byte[]> ready) {
-        Duration patience = brokers.patience().dividedBy(2);
-        ready.poll(patience).records(topic.partition()).forEach(held::add);
+        Duration timeout = brokers.timeout().dividedBy(2);
+        ready.poll(timeout).records(topic.partition()).forEach(held::add);
         if (held.isEmpty()) {
             // poll() does not fail while brokers are down. This call does.
-            ready.endOffsets(Set.of(topic.partition()), patience);
+            ready.endOffsets(Set.of(topic.partition()), timeout);
         }
     }
 
@@ -133,7 +133,7 @@ final class LogReader implements AutoCloseable {
     public void close() {
         KafkaConsumer<byte[], byte[]> made = consumer;
         if (made != null) {
-            made.close(CloseOptions.timeout(FAREWELL));
+            made.close(CloseOptions.timeout(CLOSE_TIMEOUT));
         }
     }
 }

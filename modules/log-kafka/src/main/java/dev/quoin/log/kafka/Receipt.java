@@ -46,7 +46,7 @@ final class Receipt implements Callback {
                 return;
             }
         }
-        answer();
+        complete();
     }
 
     /** Returns true if the record was certainly rejected. Any other failure may occur after a broker accepted it. */
@@ -54,7 +54,7 @@ final class Receipt implements Callback {
         return failure instanceof RecordTooLargeException || failure instanceof AuthorizationException;
     }
 
-    private void answer() {
+    private void complete() {
         ClusterException problem = problem();
         if (problem == null) {
             done.done(last);

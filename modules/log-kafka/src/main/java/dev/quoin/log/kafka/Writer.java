@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * except for {@link #close}.
  */
 final class Writer implements AutoCloseable {
-    private static final Duration FAREWELL = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Brokers brokers;
     private final Topic topic;
@@ -88,7 +88,7 @@ final class Writer implements AutoCloseable {
         KafkaProducer<byte[], byte[]> made = producer;
         producer = null;
         if (made != null) {
-            made.close(FAREWELL);
+            made.close(CLOSE_TIMEOUT);
         }
     }
 

@@ -20,7 +20,7 @@ final class DurableEnd {
     private final Connection connection;
     private final Durability durability;
     private final String tail;
-    private final int patienceMillis;
+    private final int timeoutMillis;
     private long table;
     private long position;
     /** True while the table may have records that will not be announced. */
@@ -32,7 +32,7 @@ final class DurableEnd {
         this.durability = durability;
         this.tail = TAIL.formatted(table.name());
         // Half the timeout, so that the following query detects a dead server in time.
-        this.patienceMillis = (int) database.patience().toMillis() / 2;
+        this.timeoutMillis = (int) database.timeout().toMillis() / 2;
     }
 
     boolean isOf(Connection other) {
@@ -46,7 +46,7 @@ final class DurableEnd {
     }
 
     /** Waits until a record after the given position is durable, and returns the last durable position. */
-    long awaitBehind(long after) throws SQLException {
+    long awaitAfter(long after) throws SQLException {
         // If the known end is before this position, later records may have been announced long ago.
         doubtful |= position < after;
         while (position <= after) {
@@ -73,12 +73,12 @@ final class DurableEnd {
     }
 
     private void listen() throws SQLException {
-        PGNotification[] heard = connection.unwrap(PGConnection.class).getNotifications(patienceMillis);
-        doubtful = heard.length == 0;
-        for (PGNotification notification : heard) {
-            Announcement said = Announcement.parse(notification.getParameter());
-            if (said != null && said.table() == table) {
-                position = Math.max(position, said.position());
+        PGNotification[] notifications = connection.unwrap(PGConnection.class).getNotifications(timeoutMillis);
+        doubtful = notifications.length == 0;
+        for (PGNotification notification : notifications) {
+            Announcement announcement = Announcement.parse(notification.getParameter());
+            if (announcement != null && announcement.table() == table) {
+                position = Math.max(position, announcement.position());
             } else {
                 doubtful = true;
             }
@@ -86,8 +86,8 @@ final class DurableEnd {
     }
 
     private long requireTail(long after) throws SQLException {
-        try (PreparedStatement ask = connection.prepareStatement(tail);
-                ResultSet row = ask.executeQuery()) {
+        try (PreparedStatement query = connection.prepareStatement(tail);
+                ResultSet row = query.executeQuery()) {
             if (!row.next()) {
                 throw database.failure(Reason.CORRUPT, "the log's table is empty: its rows were deleted externally");
             }

@@ -16,7 +16,7 @@ import java.util.List;
 
 /** The PostgreSQL log. One thread appends and trims, and another reads; each has its own connection. */
 final class PostgresLog implements SharedLog {
-    private static final int MOST_WAITING = 4096;
+    private static final int MAX_PENDING = 4096;
 
     private final Database database;
     private final LogTable table;
@@ -45,7 +45,7 @@ final class PostgresLog implements SharedLog {
                 database, writing, table, durability, Tuning.of(context.host().knobs()));
         trimmer = new Trimmer(writing, table);
         reader = new Reader(database, reading, table, durability);
-        writer = context.host().startAgent("log-append", MOST_WAITING, appender::flush);
+        writer = context.host().startAgent("log-append", MAX_PENDING, appender::flush);
         listener = context.host().startAgent("log-read", 2, () -> {});
     }
 
@@ -74,7 +74,7 @@ final class PostgresLog implements SharedLog {
 
     @Override
     public void read(long after, int maxBytes, Completion<LogBatch> done) {
-        if (!listener.offer(() -> answer(done, reading, () -> reader.read(after, maxBytes)))) {
+        if (!listener.offer(() -> complete(done, reading, () -> reader.read(after, maxBytes)))) {
             done.failed(refusal());
         }
     }
@@ -86,7 +86,7 @@ final class PostgresLog implements SharedLog {
             public void done(Trimmer.Rest rest) {
                 if (rest.isNothing()) {
                     done.done(upTo);
-                } else if (!writer.offer(() -> answer(this, writing, () -> trimmer.goOn(rest)))) {
+                } else if (!writer.offer(() -> complete(this, writing, () -> trimmer.deleteBatch(rest)))) {
                     done.failed(refusal());
                 }
             }
@@ -96,7 +96,7 @@ final class PostgresLog implements SharedLog {
                 done.failed(cause);
             }
         };
-        if (!writer.offer(() -> answer(step, writing, () -> trimmer.begin(upTo)))) {
+        if (!writer.offer(() -> complete(step, writing, () -> trimmer.begin(upTo)))) {
             done.failed(refusal());
         }
     }
@@ -104,13 +104,13 @@ final class PostgresLog implements SharedLog {
     private ClusterException refusal() {
         return closed
                 ? database.failure(Reason.STOPPED, "the log is closed")
-                : database.failure(Reason.IO, "more than " + MOST_WAITING + " requests are pending");
+                : database.failure(Reason.IO, "more than " + MAX_PENDING + " requests are pending");
     }
 
-    private static <T> void answer(Completion<T> done, Link link, Question<T> question) {
+    private static <T> void complete(Completion<T> done, Link link, Query<T> query) {
         T result;
         try {
-            result = question.ask();
+            result = query.run();
         } catch (SQLException e) {
             done.failed(link.failure(Reason.IO, e));
             return;
@@ -121,8 +121,8 @@ final class PostgresLog implements SharedLog {
         done.done(result);
     }
 
-    private interface Question<T> {
-        T ask() throws SQLException;
+    private interface Query<T> {
+        T run() throws SQLException;
     }
 
     @Override

@@ -80,7 +80,7 @@ public final class PostgresLogProvider implements SharedLogProvider {
             log.check();
             return null;
         } catch (SQLException e) {
-            return SqlStates.mayPass(e) ? null : database.failure(Reason.IO, e);
+            return SqlStates.isTransient(e) ? null : database.failure(Reason.IO, e);
         } catch (ClusterException e) {
             return e;
         }

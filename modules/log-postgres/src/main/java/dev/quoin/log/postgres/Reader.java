@@ -42,11 +42,11 @@ final class Reader {
             durable = new DurableEnd(database, connection, table, durability);
             end = durable;
         }
-        LogBatch found = find(connection, after, durable.awaitBehind(after), maxBytes);
+        LogBatch found = find(connection, after, durable.awaitAfter(after), maxBytes);
         while (found == null) {
             // The log was trimmed past the known end, or the table has lost records.
             durable.forget();
-            found = find(connection, after, durable.awaitBehind(after), maxBytes);
+            found = find(connection, after, durable.awaitAfter(after), maxBytes);
         }
         return found;
     }

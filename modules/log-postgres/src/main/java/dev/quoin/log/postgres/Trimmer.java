@@ -50,7 +50,7 @@ final class Trimmer {
     }
 
     /** Deletes the next batch of rows. */
-    Rest goOn(Rest rest) throws SQLException {
+    Rest deleteBatch(Rest rest) throws SQLException {
         long next = Math.min(rest.first + ROWS, rest.upTo);
         Connection connection = link.connection();
         try (PreparedStatement remove = connection.prepareStatement(REMOVE.formatted(table.name()))) {

@@ -18,7 +18,7 @@ import java.util.Map;
  * @param limits the limits of each port
  */
 public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, ListenLimits limits) {
-    private static final String MOST = "2147483647";
+    private static final String MAX_VALUE = "2147483647";
     private static final String EVENT_LOOPS = "event-loops";
     private static final String NATIVE_IO = "native-io";
     private static final String NATIVE_TLS = "native-tls";
@@ -95,20 +95,20 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
                         ConfigType.INTEGER,
                         "4096",
                         "Length of the kernel's accept queue (listen backlog).",
-                        ConfigRange.between("1", MOST))
+                        ConfigRange.between("1", MAX_VALUE))
                 .key(
                         MAX_CONNECTIONS,
                         ConfigType.INTEGER,
                         "20000",
                         "Maximum client connections per port. Further ones are closed.",
-                        ConfigRange.between("1", MOST))
+                        ConfigRange.between("1", MAX_VALUE))
                 .key(
                         MAX_PENDING,
                         ConfigType.INTEGER,
                         "2000",
                         "Connections in the TLS handshake or before their first request. Beyond that, the oldest"
                                 + " is closed.",
-                        ConfigRange.between("1", MOST))
+                        ConfigRange.between("1", MAX_VALUE))
                 .key(
                         HANDSHAKE_TIMEOUT,
                         ConfigType.DURATION,

@@ -26,12 +26,12 @@ final class AdmissionGate extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
-            ask(context);
+            requestAdmission(context);
         }
         context.fireUserEventTriggered(event);
     }
 
-    private void ask(ChannelHandlerContext context) {
+    private void requestAdmission(ChannelHandlerContext context) {
         List<X509Certificate> chain = RemoteEnd.certificates(context.channel());
         if (chain.isEmpty() || !(context.channel().remoteAddress() instanceof InetSocketAddress remote)) {
             context.pipeline().remove(this);

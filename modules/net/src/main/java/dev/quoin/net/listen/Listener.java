@@ -91,7 +91,7 @@ public final class Listener implements AutoCloseable {
      */
     public synchronized List<InetSocketAddress> bind(List<URI> urls) {
         boolean tlsConfigured = settings.tls().isConfigured();
-        SharedPlaces places = new SharedPlaces(urls);
+        SharedAddresses places = new SharedAddresses(urls);
         Map<Object, InetSocketAddress> bound = new HashMap<>();
         List<InetSocketAddress> addresses = new ArrayList<>();
         try {
@@ -99,14 +99,14 @@ public final class Listener implements AutoCloseable {
                 if (tlsConfigured && ListenUrl.isTls(url)) {
                     requireContext(url);
                 }
-                Object place = SharedPlaces.of(url);
-                InetSocketAddress address = bound.get(place);
+                Object socketKey = SharedAddresses.of(url);
+                InetSocketAddress address = bound.get(socketKey);
                 if (address == null) {
                     BoundSocket socket = BoundSocket.bind(
                             places.first(url), settings.loops(), tlsConfigured, listen -> bootstrap(places, listen));
                     sockets.add(socket);
                     address = socket.boundAddress();
-                    bound.put(place, address);
+                    bound.put(socketKey, address);
                 }
                 addresses.add(address);
             }
@@ -117,7 +117,7 @@ public final class Listener implements AutoCloseable {
         return addresses;
     }
 
-    private ServerBootstrap bootstrap(SharedPlaces places, ListenUrl listen) {
+    private ServerBootstrap bootstrap(SharedAddresses places, ListenUrl listen) {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .option(ChannelOption.SO_BACKLOG, settings.limits().backlog())
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, OUTPUT)

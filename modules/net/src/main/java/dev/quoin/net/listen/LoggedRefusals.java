@@ -14,10 +14,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class LoggedRefusals implements Refusals {
     private static final Logger LOG = LoggerFactory.getLogger(LoggedRefusals.class);
-    private static final long LEAST_PAUSE = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long MIN_PAUSE = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final String endpoint;
-    private final AtomicLong last = new AtomicLong(System.nanoTime() - LEAST_PAUSE);
+    private final AtomicLong last = new AtomicLong(System.nanoTime() - MIN_PAUSE);
     private final AtomicLong untold = new AtomicLong();
 
     /**
@@ -33,7 +33,7 @@ public final class LoggedRefusals implements Refusals {
     public void refused(Channel channel, String why) {
         long now = System.nanoTime();
         long before = last.get();
-        if (now - before < LEAST_PAUSE || !last.compareAndSet(before, now)) {
+        if (now - before < MIN_PAUSE || !last.compareAndSet(before, now)) {
             untold.incrementAndGet();
             return;
         }

@@ -19,40 +19,40 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Turnstile extends ChannelDuplexHandler implements Runnable {
     /** Bytes per time slice. One read can hold hundreds of small requests, too many for one slice. */
-    private static final int PIECE = 4096;
+    private static final int CHUNK = 4096;
 
     /** Bytes per time slice during a peer handshake, which takes one or two slices. */
-    private static final int GREETING_PIECE = 512;
+    private static final int GREETING_CHUNK = 512;
 
     private final Turns turns;
-    private final int piece;
+    private final int chunk;
     private final boolean newestFirst;
     private final ArrayDeque<Object> held = new ArrayDeque<>(2);
     private @Nullable ChannelHandlerContext context;
     private boolean leaving;
     private boolean away;
 
-    private Turnstile(Turns turns, int piece, boolean newestFirst) {
+    private Turnstile(Turns turns, int chunk, boolean newestFirst) {
         this.turns = turns;
-        this.piece = piece;
+        this.chunk = chunk;
         this.newestFirst = newestFirst;
     }
 
     /** Creates a throttle for a TLS handshake that is about to begin. The caller adds it to the pipeline. */
     static Turnstile forHandshake(LoopQueue loop) {
-        return new Turnstile(loop.newcomers(), PIECE, true);
+        return new Turnstile(loop.newcomers(), CHUNK, true);
     }
 
     /** Throttles the data that the existing handlers pass on, until the peer has identified itself. */
     public static Turnstile forGreeting(Channel channel, LoopQueue loop) {
-        Turnstile turnstile = new Turnstile(loop.newcomers(), GREETING_PIECE, true);
+        Turnstile turnstile = new Turnstile(loop.newcomers(), GREETING_CHUNK, true);
         channel.pipeline().addLast(turnstile);
         return turnstile;
     }
 
     /** Throttles the input of a connection that abuses its protocol. */
     public static Turnstile forMisuse(Channel channel, LoopQueue loop) {
-        return before(channel, new Turnstile(loop.misuse(), PIECE, false));
+        return before(channel, new Turnstile(loop.misuse(), CHUNK, false));
     }
 
     /** Throttles the input of a request that is large enough to delay other clients. */
@@ -154,7 +154,7 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
         if (at == null || held.isEmpty()) {
             return;
         }
-        pass(at, nextPiece());
+        pass(at, nextChunk());
         if (leaving) {
             while (!held.isEmpty()) {
                 pass(at, held.remove());
@@ -165,18 +165,18 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
         }
     }
 
-    private void pass(ChannelHandlerContext at, Object piece) {
+    private void pass(ChannelHandlerContext at, Object chunk) {
         if (held.isEmpty()) {
             // Resume reading first, because later handlers may pause it for their own reasons.
             at.channel().config().setAutoRead(true);
         }
-        at.fireChannelRead(piece);
+        at.fireChannelRead(chunk);
         at.fireChannelReadComplete();
     }
 
-    private Object nextPiece() {
-        return held.peek() instanceof ByteBuf bytes && bytes.readableBytes() > piece
-                ? bytes.readRetainedSlice(piece)
+    private Object nextChunk() {
+        return held.peek() instanceof ByteBuf bytes && bytes.readableBytes() > chunk
+                ? bytes.readRetainedSlice(chunk)
                 : held.remove();
     }
 

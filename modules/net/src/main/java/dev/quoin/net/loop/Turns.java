@@ -37,32 +37,32 @@ public final class Turns {
     }
 
     /** Runs a task now, or queues it ahead of the waiting tasks. */
-    public void take(Runnable piece) {
+    public void take(Runnable task) {
         if (!running && waiting.isEmpty() && System.nanoTime() - free >= 0) {
-            run(piece);
+            run(task);
         } else {
-            waiting.addFirst(piece);
+            waiting.addFirst(task);
             scheduleNext();
         }
     }
 
     /** Queues the continuation of a task after all waiting tasks. */
-    public void goOn(Runnable piece) {
-        waiting.addLast(piece);
+    public void goOn(Runnable task) {
+        waiting.addLast(task);
         scheduleNext();
     }
 
     /** Removes a task that has not run yet. */
-    public void forget(Runnable piece) {
+    public void forget(Runnable task) {
         // Search from the end: the oldest tasks are the ones that time out.
-        waiting.removeLastOccurrence(piece);
+        waiting.removeLastOccurrence(task);
     }
 
-    private void run(Runnable piece) {
+    private void run(Runnable task) {
         long begin = System.nanoTime();
         running = true;
         try {
-            piece.run();
+            task.run();
         } finally {
             long end = System.nanoTime();
             free = end + Math.clamp(rest * (end - begin), minRestNanos, maxRestNanos);
@@ -80,9 +80,9 @@ public final class Turns {
 
     private void next() {
         scheduled = false;
-        Runnable piece = waiting.pollFirst();
-        if (piece != null) {
-            run(piece);
+        Runnable task = waiting.pollFirst();
+        if (task != null) {
+            run(task);
         }
     }
 }

@@ -18,15 +18,15 @@ final class SocketFiles {
      * at the path.
      */
     static void free(ListenAddress address, Path path) {
-        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && (isAnswered(path) || !delete(path))) {
+        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && (acceptsConnections(path) || !delete(path))) {
             throw address.bindFailure(new IOException("address already in use"));
         }
     }
 
-    private static boolean isAnswered(Path path) {
+    private static boolean acceptsConnections(Path path) {
         try (SocketChannel probe = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             return probe.connect(UnixDomainSocketAddress.of(path));
-        } catch (IOException nobodyAnswers) {
+        } catch (IOException refused) {
             return false;
         }
     }

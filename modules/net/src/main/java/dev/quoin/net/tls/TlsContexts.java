@@ -33,7 +33,7 @@ public final class TlsContexts {
             new Contexts((material, protocols) -> ContextMaker.client(material, protocols, false));
     private final Contexts javaClient =
             new Contexts((material, protocols) -> ContextMaker.client(material, protocols, true));
-    private final OtherEnds ends = new OtherEnds();
+    private final JavaTlsFallback ends = new JavaTlsFallback();
 
     /** Creates the contexts for one side of a member, using the native library if possible. */
     public TlsContexts(Authenticator authenticator, Authenticator.Listener side) {

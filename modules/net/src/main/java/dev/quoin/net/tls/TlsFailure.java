@@ -27,9 +27,9 @@ public final class TlsFailure {
         if (reason != null) {
             return reason;
         }
-        String said = innermost(failure);
-        if (said != null) {
-            return said;
+        String reported = innermost(failure);
+        if (reported != null) {
+            return reported;
         }
         return failure instanceof ClosedChannelException
                 ? "the connection was lost"
@@ -38,13 +38,13 @@ public final class TlsFailure {
 
     /** Returns the message of the innermost cause that has one. */
     private static @Nullable String innermost(Throwable failure) {
-        String said = null;
+        String reported = null;
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_DEPTH; depth++) {
-            said = cause.getMessage() == null ? said : oneLine(cause.getMessage());
+            reported = cause.getMessage() == null ? reported : oneLine(cause.getMessage());
             cause = cause.getCause();
         }
-        return said;
+        return reported;
     }
 
     /** Returns the reason for a TLS failure, or null if the failure is unrelated to TLS. */

@@ -13,7 +13,7 @@ class SharedPlacesTest {
     private static final URI OTHER = URI.create("http://localhost:2380");
     private static final URI ANY = URI.create("http://localhost:0");
 
-    private final SharedPlaces places = new SharedPlaces(List.of(CLEAR, TLS, OTHER, ANY));
+    private final SharedAddresses places = new SharedAddresses(List.of(CLEAR, TLS, OTHER, ANY));
 
     @Test
     void bindsSharedAddressWithTlsUrl() {
@@ -25,13 +25,13 @@ class SharedPlacesTest {
     @Test
     void servesPlaintextIfAnyUrlRequestsIt() {
         assertThat(places.hasClearText(TLS)).isTrue();
-        assertThat(new SharedPlaces(List.of(TLS, OTHER)).hasClearText(TLS)).isFalse();
+        assertThat(new SharedAddresses(List.of(TLS, OTHER)).hasClearText(TLS)).isFalse();
     }
 
     @Test
     void neverSharesEphemeralPort() {
-        assertThat(SharedPlaces.of(ANY)).isNotEqualTo(SharedPlaces.of(ANY));
-        assertThat(SharedPlaces.of(URI.create("unix://a.sock")))
-                .isEqualTo(SharedPlaces.of(URI.create("unixs://a.sock")));
+        assertThat(SharedAddresses.of(ANY)).isNotEqualTo(SharedAddresses.of(ANY));
+        assertThat(SharedAddresses.of(URI.create("unix://a.sock")))
+                .isEqualTo(SharedAddresses.of(URI.create("unixs://a.sock")));
     }
 }

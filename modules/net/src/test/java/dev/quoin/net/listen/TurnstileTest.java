@@ -39,9 +39,9 @@ class TurnstileTest {
         for (int turn = 0; turn < 10; turn++) {
             channel.advanceTimeBy(1, TimeUnit.SECONDS);
             channel.runPendingTasks();
-            for (ByteBuf piece = channel.readInbound(); piece != null; piece = channel.readInbound()) {
-                sizes.add(piece.readableBytes());
-                piece.release();
+            for (ByteBuf chunk = channel.readInbound(); chunk != null; chunk = channel.readInbound()) {
+                sizes.add(chunk.readableBytes());
+                chunk.release();
             }
         }
         return sizes;

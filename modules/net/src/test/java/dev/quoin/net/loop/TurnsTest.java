@@ -26,10 +26,10 @@ final class TurnsTest {
         loop.execute(() -> {
             Turns turns = new Turns(loop, 3, 0, 10);
             Runnable gaveUp = () -> done.add("who gave up");
-            turns.take(piece("first"));
+            turns.take(chunk("first"));
             turns.take(gaveUp);
-            turns.goOn(piece("oldest"));
-            turns.take(piece("newest"));
+            turns.goOn(chunk("oldest"));
+            turns.take(chunk("newest"));
             turns.forget(gaveUp);
         });
         assertThat(all.get(60, TimeUnit.SECONDS))
@@ -37,7 +37,7 @@ final class TurnsTest {
                         "first", "other after first", "newest", "other after newest", "oldest", "other after oldest");
     }
 
-    private Runnable piece(String name) {
+    private Runnable chunk(String name) {
         return () -> {
             long begin = System.nanoTime();
             while (System.nanoTime() - begin < TimeUnit.MILLISECONDS.toNanos(1)) {

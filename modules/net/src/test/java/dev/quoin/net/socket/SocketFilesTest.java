@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that a stale socket file is removed, and that no other file is. */
 class SocketFilesTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private void free(Path file) {
         SocketFiles.free(ListenAddress.of(URI.create("unix://" + file)), file);
@@ -38,7 +38,7 @@ class SocketFilesTest {
 
     @Test
     void removesStaleSocket() throws IOException {
-        Path file = folder.resolve("a.sock");
+        Path file = directory.resolve("a.sock");
         bind(file).close();
         assertThat(file).exists();
         free(file);
@@ -48,7 +48,7 @@ class SocketFilesTest {
 
     @Test
     void keepsSocketInUse() throws IOException {
-        Path file = folder.resolve("b.sock");
+        Path file = directory.resolve("b.sock");
         try (ServerSocketChannel listening = bind(file)) {
             refuses(file);
             assertThat(listening.isOpen()).isTrue();
@@ -57,6 +57,6 @@ class SocketFilesTest {
 
     @Test
     void keepsFileThatIsNotASocket() throws IOException {
-        refuses(Files.writeString(folder.resolve("c.sock"), "precious"));
+        refuses(Files.writeString(directory.resolve("c.sock"), "precious"));
     }
 }

@@ -11,7 +11,7 @@ class OtherEndsTest {
     private static final String END = "10.0.0.1";
 
     private final SSLException noCertificate = new SSLException("PEER_DID_NOT_RETURN_A_CERTIFICATE");
-    private final OtherEnds ends = new OtherEnds();
+    private final JavaTlsFallback ends = new JavaTlsFallback();
 
     @Test
     void fallsBackToJavaTlsForNextHandshake() {

@@ -67,7 +67,7 @@ public final class Assembly {
         }
     }
 
-    private void make(Path home, Path folder, PluginCatalog plugins, PrintStream out) throws IOException {
+    private void make(Path home, Path dir, PluginCatalog plugins, PrintStream out) throws IOException {
         List<Part> foreign = new ArrayList<>();
         for (String plugin : given.texts("plugin")) {
             Path path = Path.of(plugin).toAbsolutePath().normalize();
@@ -75,30 +75,30 @@ public final class Assembly {
         }
         PartSet set = PartSet.choose(given.texts("with"), parts(home.resolve("plugins"), plugins), foreign);
         Jdk jdk = Jdk.running();
-        MachineFiles machine = new MachineFiles(folder, Path.of(given.text("java")), uncompressed);
+        MachineFiles machine = new MachineFiles(dir, Path.of(given.text("java")), uncompressed);
         machine.requireLibraries(home);
-        NewTree tree = new NewTree(home, folder, uncompressed);
+        NewTree tree = new NewTree(home, dir, uncompressed);
         tree.create();
         tree.fill(set, plugins);
         machine.make(jdk, set, foreign.stream().map(Part::path).toList());
         tree.stamp();
-        if (!given.on("without-cache") && machine.isForeign() && !Jdk.runs(folder.resolve("runtime/bin/java"))) {
+        if (!given.on("without-cache") && machine.isForeign() && !Jdk.runs(dir.resolve("runtime/bin/java"))) {
             out.println(
                     "no AOT caches, because this machine cannot run that Java: bin/make-cache creates them on the target");
         } else if (!given.on("without-cache")) {
-            Jdk.run(folder.resolve("bin/make-cache").toString());
+            Jdk.run(dir.resolve("bin/make-cache").toString());
             tree.stamp();
         }
-        Sizes.print(folder, out);
+        Sizes.print(dir, out);
     }
 
     /** Returns the parts in the plugin directory, each with its providers. */
-    private static List<Part> parts(Path folder, PluginCatalog plugins) {
+    private static List<Part> parts(Path dir, PluginCatalog plugins) {
         plugins.complete();
         Map<Path, List<FoundProvider>> parts = new LinkedHashMap<>();
         for (FoundProvider found : plugins.found()) {
-            if (found.where().startsWith(folder)) {
-                Path part = folder.resolve(folder.relativize(found.where()).getName(0));
+            if (found.where().startsWith(dir)) {
+                Path part = dir.resolve(dir.relativize(found.where()).getName(0));
                 parts.computeIfAbsent(part, p -> new ArrayList<>()).add(found);
             }
         }

@@ -50,15 +50,15 @@ record Jdk(Path home) {
         ProcessBuilder command = new ProcessBuilder(words).redirectErrorStream(true);
         Process process = command.start();
         process.getOutputStream().close();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String toolOutput = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         try {
             if (process.waitFor() == 0) {
-                return said;
+                return toolOutput;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         throw new ConfigException(
-                said.strip().lines().reduce((first, last) -> last).orElse(words[0] + " failed"));
+                toolOutput.strip().lines().reduce((first, last) -> last).orElse(words[0] + " failed"));
     }
 }

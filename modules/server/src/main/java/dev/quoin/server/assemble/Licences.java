@@ -18,15 +18,15 @@ final class Licences {
 
     static void of(Path jar, Path licences) throws IOException {
         String name = String.valueOf(jar.getFileName());
-        Path folder = licences.resolve(name.substring(0, name.length() - ".jar".length()));
+        Path dir = licences.resolve(name.substring(0, name.length() - ".jar".length()));
         try (ZipFile parts = new ZipFile(jar.toFile())) {
             List<? extends ZipEntry> texts = parts.stream()
                     .filter(entry -> TEXT.matcher(entry.getName()).matches())
                     .toList();
             for (ZipEntry text : texts) {
-                Files.createDirectories(folder);
+                Files.createDirectories(dir);
                 Path target =
-                        folder.resolve(text.getName().substring(text.getName().lastIndexOf('/') + 1));
+                        dir.resolve(text.getName().substring(text.getName().lastIndexOf('/') + 1));
                 try (InputStream in = parts.getInputStream(text)) {
                     Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
                 }

@@ -9,10 +9,10 @@ import java.util.Optional;
 /**
  * The architecture-dependent files of a new distribution: the Java runtime and native libraries.
  *
- * @param folder the distribution
+ * @param dir the distribution
  * @param java the Java installation for another machine, or an empty path to target this machine
  */
-record MachineFiles(Path folder, Path java, boolean uncompressed) {
+record MachineFiles(Path dir, Path java, boolean uncompressed) {
     boolean isForeign() {
         return !java.toString().isEmpty();
     }
@@ -22,11 +22,11 @@ record MachineFiles(Path folder, Path java, boolean uncompressed) {
         if (!isForeign()) {
             return;
         }
-        Machine machine = Machine.ofJava(java)
-                .orElseThrow(() -> new ConfigException("--java " + java + " has no Java for Linux on " + Machine.X86_64
-                        + " or " + Machine.AARCH64 + ": no matching lib/server/libjvm.so was found"));
+        CpuArchitecture machine = CpuArchitecture.ofJava(java)
+                .orElseThrow(() -> new ConfigException("--java " + java + " has no Java for Linux on " + CpuArchitecture.X86_64
+                        + " or " + CpuArchitecture.AARCH64 + ": no matching lib/server/libjvm.so was found"));
         for (Path library : NativeLibraries.in(home.resolve("lib/native"))) {
-            if (Machine.of(library).equals(Optional.of(machine))) {
+            if (CpuArchitecture.of(library).equals(Optional.of(machine))) {
                 return;
             }
         }
@@ -40,20 +40,20 @@ record MachineFiles(Path folder, Path java, boolean uncompressed) {
      * @param added third-party plugins
      */
     void make(Jdk jdk, PartSet set, List<Path> added) throws IOException {
-        RuntimeImage runtime = new RuntimeImage(folder, jdk);
+        RuntimeImage runtime = new RuntimeImage(dir, jdk);
         if (isForeign()) {
-            runtime.take(java.toAbsolutePath().normalize(), added, uncompressed);
+            runtime.linkOrCopy(java.toAbsolutePath().normalize(), added, uncompressed);
         } else {
             runtime.link(added, uncompressed);
         }
-        NativeLibraries libraries = new NativeLibraries(folder);
+        NativeLibraries libraries = new NativeLibraries(dir);
         libraries.choose(set);
-        Optional<Machine> machine = Machine.ofJava(folder.resolve("runtime"));
+        Optional<CpuArchitecture> machine = CpuArchitecture.ofJava(dir.resolve("runtime"));
         if (machine.isEmpty()) {
             return;
         }
         libraries.keep(machine.get());
-        new Needs(folder).write(machine.get());
+        new SystemRequirements(dir).write(machine.get());
         if (!uncompressed && !isForeign()) {
             libraries.strip();
         }

@@ -29,9 +29,9 @@ record NativeLibraries(Path home) {
     }
 
     /** Removes the libraries for other architectures. */
-    void keep(Machine machine) throws IOException {
+    void keep(CpuArchitecture machine) throws IOException {
         for (Path library : in(home)) {
-            if (!Machine.of(library).equals(Optional.of(machine))) {
+            if (!CpuArchitecture.of(library).equals(Optional.of(machine))) {
                 Files.delete(library);
             }
         }
@@ -40,7 +40,7 @@ record NativeLibraries(Path home) {
     /** Strips debug symbols, if {@code strip} is installed. */
     void strip() throws IOException {
         Optional<Path> tool = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, "strip"))
+                .map(dir -> Path.of(dir, "strip"))
                 .filter(Files::isExecutable)
                 .findFirst();
         if (tool.isPresent()) {
@@ -50,8 +50,8 @@ record NativeLibraries(Path home) {
         }
     }
 
-    static List<Path> in(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    static List<Path> in(Path dir) throws IOException {
+        try (Stream<Path> files = Files.walk(dir)) {
             return files.filter(file -> file.toString().endsWith(".so") && Files.isRegularFile(file))
                     .sorted()
                     .toList();

@@ -56,7 +56,7 @@ final class NewTree {
         }
         Files.createDirectories(to.resolve("plugins"));
         for (Part part : set.parts()) {
-            copy(part.path(), to.resolve("plugins").resolve(part.folder()));
+            copy(part.path(), to.resolve("plugins").resolve(part.dir()));
         }
         if (set.client()) {
             copy(from.resolve("lib/ctl"), to.resolve("lib/ctl"));
@@ -72,7 +72,7 @@ final class NewTree {
         write("lib/defaults", defaults);
         show(defaults);
         List<String> ours = set.parts().stream()
-                .map(Part::folder)
+                .map(Part::dir)
                 .filter(plugins::isShipped)
                 .toList();
         // Keep the original order, because the name of the AOT cache depends on it.
@@ -106,11 +106,11 @@ final class NewTree {
     private void copy(Path source, Path target) throws IOException {
         Files.walkFileTree(source, new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
-                if (!folder.equals(source) && (MADE_ANEW.contains(from.relativize(folder)) || isOfJar(folder))) {
+            public FileVisitResult preVisitDirectory(Path dir, BasicFileAttributes attributes) throws IOException {
+                if (!dir.equals(source) && (MADE_ANEW.contains(from.relativize(dir)) || isOfJar(dir))) {
                     return FileVisitResult.SKIP_SUBTREE;
                 }
-                Files.createDirectories(target.resolve(source.relativize(folder)));
+                Files.createDirectories(target.resolve(source.relativize(dir)));
                 return FileVisitResult.CONTINUE;
             }
 
@@ -132,8 +132,8 @@ final class NewTree {
     }
 
     /** Returns true if the directory holds a jar's licences, which are extracted from the jar instead of copied. */
-    private boolean isOfJar(Path folder) {
-        return from.resolve("licences").equals(folder.getParent());
+    private boolean isOfJar(Path dir) {
+        return from.resolve("licences").equals(dir.getParent());
     }
 
     /** Sets the fixed timestamp on all files. */

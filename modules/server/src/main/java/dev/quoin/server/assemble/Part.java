@@ -24,7 +24,7 @@ record Part(Path path, List<FoundProvider> provides) {
         return provides.stream().filter(found -> found.kind() == kind).map(FoundProvider::name);
     }
 
-    String folder() {
+    String dir() {
         return path.getFileName().toString();
     }
 }

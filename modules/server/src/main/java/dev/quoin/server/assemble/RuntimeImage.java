@@ -38,7 +38,7 @@ final class RuntimeImage {
      * Creates {@code runtime/} from another machine's Java. Links the required modules, or copies everything if there
      * are no jmods.
      */
-    void take(Path java, List<Path> foreign, boolean uncompressed) throws IOException {
+    void linkOrCopy(Path java, List<Path> foreign, boolean uncompressed) throws IOException {
         Path modules = java.resolve("jmods");
         if (Files.isDirectory(modules)) {
             // The tool that strips native files supports only the local architecture.
@@ -140,8 +140,8 @@ final class RuntimeImage {
         }
     }
 
-    private static List<Path> list(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> list(Path dir) throws IOException {
+        try (Stream<Path> files = Files.list(dir)) {
             return files.sorted().toList();
         }
     }

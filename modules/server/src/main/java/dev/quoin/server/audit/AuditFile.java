@@ -1,6 +1,6 @@
 package dev.quoin.server.audit;
 
-import dev.quoin.server.log.FormerFiles;
+import dev.quoin.server.log.RotatedFiles;
 import dev.quoin.server.log.RotationOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,13 +19,13 @@ final class AuditFile implements AuditOutput {
 
     private final Path path;
     private final RotationOptions rotation;
-    private final FormerFiles former;
+    private final RotatedFiles rotatedFiles;
     private FileChannel file;
 
     AuditFile(Path path, RotationOptions rotation) throws IOException {
         this.path = path;
         this.rotation = rotation;
-        this.former = new FormerFiles(path, rotation);
+        this.rotatedFiles = new RotatedFiles(path, rotation);
         this.file = open();
     }
 
@@ -63,11 +63,11 @@ final class AuditFile implements AuditOutput {
 
     private void rotate() {
         try {
-            former.add();
+            rotatedFiles.add();
             FileChannel full = file;
             file = open();
             full.close();
-            former.tidyLater(error -> LOG.warn("failed to clean up rotated audit logs", error));
+            rotatedFiles.cleanUpAsync(error -> LOG.warn("failed to clean up rotated audit logs", error));
         } catch (IOException e) {
             LOG.warn("failed to rotate the audit log; continuing in the current file: {}", e.toString());
         }

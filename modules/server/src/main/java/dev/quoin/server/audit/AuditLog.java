@@ -81,7 +81,7 @@ public final class AuditLog implements AuditHook, AutoCloseable {
     }
 
     @Override
-    public void heard(AuditRecord record) {
+    public void onAudit(AuditRecord record) {
         if (!policy.picks(record)) {
             return;
         }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.core.audit.MethodNames;
 import dev.quoin.server.config.TextFile;
-import dev.quoin.server.config.YamlWords;
+import dev.quoin.server.config.YamlScalars;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -123,7 +123,7 @@ final class PolicyFile {
     }
 
     private boolean bool(Node node) {
-        String text = YamlWords.truth(text(node));
+        String text = YamlScalars.normalizeBoolean(text(node));
         if (!text.equals("true") && !text.equals("false")) {
             throw wrong(node, "record is " + text + ", and must be true or false");
         }

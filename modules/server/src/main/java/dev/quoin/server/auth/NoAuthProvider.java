@@ -32,10 +32,10 @@ public final class NoAuthProvider implements AuthProvider {
 
     @Override
     public Authenticator open(ConfigValues config, AuthContext context) {
-        return new Nobody();
+        return new AnonymousAuthenticator();
     }
 
-    private static final class Nobody implements Authenticator {
+    private static final class AnonymousAuthenticator implements Authenticator {
         @Override
         public Optional<TlsMaterial> tls(Listener listener) {
             return Optional.empty();

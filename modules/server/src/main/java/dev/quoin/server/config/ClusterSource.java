@@ -28,7 +28,7 @@ public sealed interface ClusterSource {
     }
 
     /** Timeouts for login, requests, connection idleness and ping responses. */
-    record Timeouts(Duration dial, Duration request, Duration keepAlive, Duration keepAliveAnswer) {}
+    record Timeouts(Duration dial, Duration request, Duration keepAlive, Duration keepAliveTimeout) {}
 
     /** TLS settings. A file name is empty if it is not configured. */
     record Tls(String cert, String key, String authorities, boolean insecureTransport, boolean skipVerify) {}

@@ -17,7 +17,7 @@ public final class CommandLine {
     /** Feature gates that were set through legacy flags. */
     private final List<String> gates = new ArrayList<>();
 
-    private final Map<String, String> gone = new LinkedHashMap<>();
+    private final Map<String, String> removedFlags = new LinkedHashMap<>();
 
     private HelpWanted help = HelpWanted.NONE;
 
@@ -35,10 +35,10 @@ public final class CommandLine {
         CommandLine line = new CommandLine(table);
         int at = 0;
         while (at < arguments.size() && line.help == HelpWanted.NONE) {
-            at = line.take(arguments, at);
+            at = line.parseArgument(arguments, at);
         }
         if (!line.gates.isEmpty()) {
-            line.texts.merge(FormerFlags.GATES_FLAG, String.join(",", line.gates), FormerFlags::both);
+            line.texts.merge(LegacyFlags.GATES_FLAG, String.join(",", line.gates), LegacyFlags::joinGates);
         }
         return line;
     }
@@ -49,8 +49,8 @@ public final class CommandLine {
     }
 
     /** Returns the given flags that etcd has removed, each with an explanation. */
-    Map<String, String> gone() {
-        return gone;
+    Map<String, String> removedFlags() {
+        return removedFlags;
     }
 
     /** Returns the requested help. Arguments after a help flag are not parsed. */
@@ -58,7 +58,7 @@ public final class CommandLine {
         return help;
     }
 
-    private int take(List<String> arguments, int at) {
+    private int parseArgument(List<String> arguments, int at) {
         String argument = arguments.get(at);
         if (argument.length() < 2 || argument.charAt(0) != '-' || argument.equals("--")) {
             notAFlag(argument.equals("--") ? (at + 1 < arguments.size() ? arguments.get(at + 1) : null) : argument);
@@ -69,9 +69,9 @@ public final class CommandLine {
             throw new UsageException("bad flag syntax: " + argument);
         }
         int equals = body.indexOf('=');
-        String name = FormerFlags.now(equals < 0 ? body : body.substring(0, equals));
+        String name = LegacyFlags.currentName(equals < 0 ? body : body.substring(0, equals));
         String value = equals < 0 ? null : body.substring(equals + 1);
-        String gate = FormerFlags.gate(name);
+        String gate = LegacyFlags.gate(name);
         if (gate != null) {
             gates.add(gate + "=" + (value == null ? "true" : value));
             return at + 1;
@@ -85,7 +85,7 @@ public final class CommandLine {
             put(flag, takesNext ? arguments.get(at + 1) : value == null ? "true" : value);
             return takesNext ? at + 2 : at + 1;
         }
-        return foreign(name, value, arguments, at);
+        return parseOtherFlag(name, value, arguments, at);
     }
 
     private void notAFlag(@Nullable String argument) {
@@ -94,17 +94,17 @@ public final class CommandLine {
         }
     }
 
-    private int foreign(String name, @Nullable String value, List<String> arguments, int at) {
+    private int parseOtherFlag(String name, @Nullable String value, List<String> arguments, int at) {
         if (name.equals("help") || name.equals("h")) {
             String what = value == null && at + 1 < arguments.size() ? arguments.get(at + 1) : value;
             help = "all".equals(what) ? HelpWanted.ALL : HelpWanted.MAIN;
             return at + 1;
         }
-        GoneFlag past = GoneFlags.find(name);
-        if (past != null) {
-            boolean takesNext = value == null && !past.isBoolean() && at + 1 < arguments.size();
-            past.check("--" + name, takesNext ? arguments.get(at + 1) : value == null ? "" : value);
-            gone.put("--" + name, past.instead());
+        RemovedFlag removed = RemovedFlags.find(name);
+        if (removed != null) {
+            boolean takesNext = value == null && !removed.isBoolean() && at + 1 < arguments.size();
+            removed.check("--" + name, takesNext ? arguments.get(at + 1) : value == null ? "" : value);
+            removedFlags.put("--" + name, removed.instead());
             return takesNext ? at + 2 : at + 1;
         }
         EtcdFlag known = EtcdFlags.find(name);

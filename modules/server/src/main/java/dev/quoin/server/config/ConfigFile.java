@@ -22,7 +22,7 @@ final class ConfigFile {
     private final Path file;
     private final FlagTable table;
     private final Map<String, String> texts = new LinkedHashMap<>();
-    private final Map<String, String> gone = new LinkedHashMap<>();
+    private final Map<String, String> removedFlags = new LinkedHashMap<>();
     /** Feature gates that were set through legacy flags. */
     private final List<String> gates = new ArrayList<>();
 
@@ -35,12 +35,12 @@ final class ConfigFile {
         ConfigFile file = new ConfigFile(path, table);
         Object root = YamlFile.read(path);
         if (root instanceof Map<?, ?> map) {
-            map.forEach((key, value) -> file.take(String.valueOf(key), value));
+            map.forEach((key, value) -> file.parseEntry(String.valueOf(key), value));
         } else if (root != null) {
-            throw file.wrong("is not a list of key: value lines");
+            throw file.invalid("is not a list of key: value lines");
         }
         if (!file.gates.isEmpty()) {
-            file.texts.merge(FormerFlags.GATES_FLAG, String.join(",", file.gates), FormerFlags::both);
+            file.texts.merge(LegacyFlags.GATES_FLAG, String.join(",", file.gates), LegacyFlags::joinGates);
         }
         return file;
     }
@@ -51,11 +51,11 @@ final class ConfigFile {
     }
 
     /** Returns the given keys that etcd has removed, each with an explanation. */
-    Map<String, String> gone() {
-        return gone;
+    Map<String, String> removedFlags() {
+        return removedFlags;
     }
 
-    private void take(String name, @Nullable Object value) {
+    private void parseEntry(String name, @Nullable Object value) {
         SecuritySection security = SecuritySection.of(name);
         boolean isSection = security != null || name.equals(DiscoverySection.NAME) || name.equals(SOCKETS);
         if (!isSection) {
@@ -72,7 +72,7 @@ final class ConfigFile {
                 discovery("", section);
             }
         } else if (!isEmpty(value)) {
-            throw wrong("has a value where " + name + " needs a section");
+            throw invalid("has a value where " + name + " needs a section");
         }
     }
 
@@ -83,29 +83,29 @@ final class ConfigFile {
      * @param given the flag's current or legacy name
      */
     private void set(String path, String given, @Nullable Object value) {
-        String gate = FormerFlags.gate(given);
-        String name = FormerFlags.now(given);
+        String gate = LegacyFlags.gate(given);
+        String name = LegacyFlags.currentName(given);
         Flag flag = table.find(name);
         EtcdFlag known = EtcdFlags.find(name);
-        GoneFlag past = GoneFlags.find(name);
+        RemovedFlag removed = RemovedFlags.find(name);
         if (gate != null) {
             if (!isEmpty(value)) {
-                gates.add(gate + "=" + YamlWords.truth(String.valueOf(value)));
+                gates.add(gate + "=" + YamlScalars.normalizeBoolean(String.valueOf(value)));
             }
         } else if (flag != null && !name.equals("config-file")) {
             put(flag, text(flag, value));
         } else if (known != null) {
             if (!isEmpty(value)) {
                 String text = String.valueOf(value);
-                known.check(path + " in " + file, known.isBoolean() ? YamlWords.truth(text) : text);
+                known.check(path + " in " + file, known.isBoolean() ? YamlScalars.normalizeBoolean(text) : text);
             }
-        } else if (past != null) {
+        } else if (removed != null) {
             if (!isEmpty(value)) {
-                past.check(path + " in " + file, String.valueOf(value));
-                gone.put(path, past.instead());
+                removed.check(path + " in " + file, String.valueOf(value));
+                removedFlags.put(path, removed.instead());
             }
         } else {
-            throw wrong("has an unknown key: " + path);
+            throw invalid("has an unknown key: " + path);
         }
     }
 
@@ -113,12 +113,12 @@ final class ConfigFile {
     private void security(SecuritySection section, String path, String key, @Nullable Object value) {
         String name = section.flag(key);
         if (name == null) {
-            throw wrong("has an unknown key: " + path);
+            throw invalid("has an unknown key: " + path);
         }
-        if (table.find(name) != null || EtcdFlags.find(name) != null || GoneFlags.find(name) != null) {
+        if (table.find(name) != null || EtcdFlags.find(name) != null || RemovedFlags.find(name) != null) {
             set(path, name, value);
-        } else if (!isEmpty(value) && !YamlWords.truth(String.valueOf(value)).equals("false")) {
-            throw wrong("sets " + path + ", which has no effect here");
+        } else if (!isEmpty(value) && !YamlScalars.normalizeBoolean(String.valueOf(value)).equals("false")) {
+            throw invalid("sets " + path + ", which has no effect here");
         }
     }
 
@@ -131,7 +131,7 @@ final class ConfigFile {
             } else if (inner instanceof Map<?, ?> below) {
                 discovery(path + ".", below);
             } else if (!isEmpty(inner)) {
-                throw wrong("has an unknown key: " + DiscoverySection.NAME + "." + path);
+                throw invalid("has an unknown key: " + DiscoverySection.NAME + "." + path);
             }
         });
     }
@@ -144,12 +144,12 @@ final class ConfigFile {
     private String text(Flag flag, @Nullable Object value) {
         return switch (value) {
             case null -> "";
-            case Map<?, ?> map -> throw wrong("has a section where " + flag.name() + " needs a value");
+            case Map<?, ?> map -> throw invalid("has a section where " + flag.name() + " needs a value");
             case Collection<?> list
             when flag.key().type() == ConfigType.LIST ->
                 list.stream().filter(Objects::nonNull).map(String::valueOf).collect(Collectors.joining(","));
-            case Collection<?> list -> throw wrong("has a list where " + flag.name() + " needs one value");
-            default -> YamlWords.flag(flag.key().type(), value.toString());
+            case Collection<?> list -> throw invalid("has a list where " + flag.name() + " needs one value");
+            default -> YamlScalars.flag(flag.key().type(), value.toString());
         };
     }
 
@@ -164,7 +164,7 @@ final class ConfigFile {
         }
     }
 
-    private ConfigException wrong(String what) {
+    private ConfigException invalid(String what) {
         return new ConfigException("configuration file " + file + " " + what);
     }
 }

@@ -85,7 +85,7 @@ public final class EffectiveConfig {
         Set<String> owners = chosen.stream().map(Provider::name).collect(Collectors.toSet());
         return settings.table().all().stream()
                 .filter(flag -> flag.owner().isEmpty() || owners.contains(flag.owner()))
-                .filter(flag -> !flag.name().equals("config-file") && WithoutEffect.reason(flag.name()) == null)
+                .filter(flag -> !flag.name().equals("config-file") && IgnoredFlags.reason(flag.name()) == null)
                 .toList();
     }
 }

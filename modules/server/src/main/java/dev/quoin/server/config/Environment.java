@@ -23,11 +23,11 @@ public final class Environment {
     private final Map<String, String> texts = new LinkedHashMap<>();
     private final Map<String, String> origins = new LinkedHashMap<>();
     private final Set<String> known = new HashSet<>();
-    private final Map<String, String> gone = new LinkedHashMap<>();
+    private final Map<String, String> removedFlags = new LinkedHashMap<>();
     private final List<String> unknown = new ArrayList<>();
-    private final FormerFlags.Variables variables;
+    private final LegacyFlags.Variables variables;
 
-    private Environment(FormerFlags.Variables variables) {
+    private Environment(LegacyFlags.Variables variables) {
         this.variables = variables;
     }
 
@@ -37,11 +37,11 @@ public final class Environment {
      * @param given the flags given, which must not be set by variables too
      */
     public static Environment read(Map<String, String> variables, FlagTable table, Set<String> given) {
-        Environment environment = new Environment(FormerFlags.variables(variables));
+        Environment environment = new Environment(LegacyFlags.variables(variables));
         for (Flag flag : table.all()) {
-            environment.take(flag, given.contains(flag.name()));
+            environment.readFlag(flag, given.contains(flag.name()));
         }
-        new TreeMap<>(environment.variables.values()).forEach(environment::left);
+        new TreeMap<>(environment.variables.values()).forEach(environment::checkUnmatched);
         return environment;
     }
 
@@ -51,7 +51,7 @@ public final class Environment {
         return own.isEmpty() ? variables.getOrDefault("ETCD_CONFIG_FILE", "").strip() : own;
     }
 
-    private void take(Flag flag, boolean given) {
+    private void readFlag(Flag flag, boolean given) {
         for (String prefix : PREFIXES) {
             String name = prefix + flag.variable();
             String text = variables.values().get(name);
@@ -80,7 +80,7 @@ public final class Environment {
         }
     }
 
-    private void left(String name, String text) {
+    private void checkUnmatched(String name, String text) {
         String prefix = PREFIXES.stream().filter(name::startsWith).findFirst().orElse(null);
         if (prefix == null || known.contains(name) || OTHERS.contains(name)) {
             return;
@@ -94,10 +94,10 @@ public final class Environment {
             }
         }
         // etcd 3.7 starts with any value of these, and so does Quoin.
-        GoneFlag past = GoneFlags.ofVariable(name.substring(prefix.length()));
-        if (past != null) {
+        RemovedFlag removed = RemovedFlags.ofVariable(name.substring(prefix.length()));
+        if (removed != null) {
             if (!text.isBlank()) {
-                gone.put(name, past.instead());
+                removedFlags.put(name, removed.instead());
             }
         } else {
             unknown.add(name);
@@ -115,8 +115,8 @@ public final class Environment {
     }
 
     /** Returns the variables for flags that etcd has removed, each with an explanation. */
-    Map<String, String> gone() {
-        return gone;
+    Map<String, String> removedFlags() {
+        return removedFlags;
     }
 
     /** Returns the names of unknown variables with either prefix. Their values must not be printed. */

@@ -36,10 +36,10 @@ public final class NodeKeys {
         EncryptionKeys.addTo(spec);
         plugins(spec, defaults);
         logging(spec);
-        ObservingOptions.addTo(spec);
+        ObservabilityOptions.addTo(spec);
         AuditOptions.addTo(spec);
         TracingKeys.addTo(spec);
-        WithoutEffect.addTo(spec);
+        IgnoredFlags.addTo(spec);
         return spec.build();
     }
 

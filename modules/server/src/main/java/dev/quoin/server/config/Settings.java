@@ -62,14 +62,14 @@ public final class Settings {
         if (!given.isEmpty()) {
             Path path = Path.of(given);
             ConfigFile file = ConfigFile.read(path, table);
-            return new Settings(node, table, file.texts(), Map.of(), file.gone(), List.of(), path, HelpWanted.NONE);
+            return new Settings(node, table, file.texts(), Map.of(), file.removedFlags(), List.of(), path, HelpWanted.NONE);
         }
         Environment environment =
                 Environment.read(variables, table, line.texts().keySet());
         Map<String, String> texts = new LinkedHashMap<>(environment.texts());
         texts.putAll(line.texts());
-        Map<String, String> gone = new LinkedHashMap<>(environment.gone());
-        gone.putAll(line.gone());
+        Map<String, String> gone = new LinkedHashMap<>(environment.removedFlags());
+        gone.putAll(line.removedFlags());
         return new Settings(node, table, texts, environment.origins(), gone, environment.unknown(), null, line.help());
     }
 

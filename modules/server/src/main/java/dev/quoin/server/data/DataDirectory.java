@@ -43,11 +43,11 @@ public final class DataDirectory implements AutoCloseable {
     public static DataDirectory open(Path path) {
         ForeignFiles.check(path);
         try {
-            Folders.create(path);
-            Folders.create(path.resolve(MEMBER));
+            DurableDirectories.create(path);
+            DurableDirectories.create(path.resolve(MEMBER));
             return new DataDirectory(path, lock(path));
         } catch (IOException e) {
-            throw Folders.cannotAccess(path, e);
+            throw DurableDirectories.cannotAccess(path, e);
         }
     }
 
@@ -78,7 +78,7 @@ public final class DataDirectory implements AutoCloseable {
      *
      * @throws ConfigException if the directory belongs to another program
      */
-    public static Optional<MemberFile> look(Path path) {
+    public static Optional<MemberFile> check(Path path) {
         ForeignFiles.check(path);
         return identity(path);
     }
@@ -93,9 +93,9 @@ public final class DataDirectory implements AutoCloseable {
             return false;
         }
         try (Stream<Path> files = Files.list(log)) {
-            return files.anyMatch(file -> !Guard.is(file));
+            return files.anyMatch(file -> !EtcdGuardFile.is(file));
         } catch (IOException e) {
-            throw Folders.cannotAccess(path, e);
+            throw DurableDirectories.cannotAccess(path, e);
         }
     }
 
@@ -120,7 +120,7 @@ public final class DataDirectory implements AutoCloseable {
             }
             return Optional.of(MemberFile.decode(file, Files.readAllBytes(file)));
         } catch (IOException e) {
-            throw Folders.cannotAccess(path, e);
+            throw DurableDirectories.cannotAccess(path, e);
         }
     }
 
@@ -137,9 +137,9 @@ public final class DataDirectory implements AutoCloseable {
                 file.force(true);
             }
             Files.move(draft, member.resolve(IDENTITY), StandardCopyOption.ATOMIC_MOVE);
-            Folders.sync(member);
+            DurableDirectories.sync(member);
         } catch (IOException e) {
-            throw Folders.cannotAccess(path, e);
+            throw DurableDirectories.cannotAccess(path, e);
         }
     }
 
@@ -160,9 +160,9 @@ public final class DataDirectory implements AutoCloseable {
 
     private Path inside(String name) {
         try {
-            return Folders.create(member.resolve(name));
+            return DurableDirectories.create(member.resolve(name));
         } catch (IOException e) {
-            throw Folders.cannotAccess(path, e);
+            throw DurableDirectories.cannotAccess(path, e);
         }
     }
 

@@ -34,7 +34,7 @@ final class ForeignFiles {
         try {
             check(path, names(path));
         } catch (IOException e) {
-            throw Folders.cannotAccess(path, e);
+            throw DurableDirectories.cannotAccess(path, e);
         }
     }
 

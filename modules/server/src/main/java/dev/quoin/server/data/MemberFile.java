@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param identity the member and cluster IDs
  * @param backend the name of the storage backend that wrote the directory
  * @param consensus the name of the consensus engine that wrote the directory
- * @param life the unique data directory ID, or 0 if an early version created the directory
+ * @param directoryId the unique data directory ID, or 0 if an early version created the directory
  */
-public record MemberFile(MemberIdentity identity, String backend, String consensus, long life) {
+public record MemberFile(MemberIdentity identity, String backend, String consensus, long directoryId) {
     static final int MAX_BYTES = 4096;
 
     private static final String TITLE = "quoin-data ";
@@ -35,7 +35,7 @@ public record MemberFile(MemberIdentity identity, String backend, String consens
         String body = TITLE + FORMAT + "\nbackend " + backend + "\nconsensus " + consensus + "\ncluster "
                 + HexFormat.of().toHexDigits(identity.clusterId()) + "\nmember "
                 + HexFormat.of().toHexDigits(identity.memberId()) + "\nlife "
-                + HexFormat.of().toHexDigits(life) + "\n";
+                + HexFormat.of().toHexDigits(directoryId) + "\n";
         return (body + CHECKSUM + checksum(body) + "\n").getBytes(StandardCharsets.US_ASCII);
     }
 

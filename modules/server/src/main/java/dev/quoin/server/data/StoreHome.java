@@ -31,10 +31,10 @@ public final class StoreHome implements BackendHome {
     private static final String SCRATCH = ".scratch";
     private static final String NUMBER = "[1-9][0-9]{0,8}";
 
-    private final Path folder;
+    private final Path dir;
     private final Function<Path, StorageBackend> opener;
     private final Predicate<Path> fits;
-    private final @Nullable Reserve reserve;
+    private final @Nullable DiskReserve reserve;
     private final Map<StorageBackend, Integer> replaced = new ConcurrentHashMap<>();
     private int current;
     private @Nullable StorageBackend present;
@@ -44,8 +44,8 @@ public final class StoreHome implements BackendHome {
      *
      * @param opener opens a backend in the given subdirectory
      */
-    public StoreHome(Path folder, Function<Path, StorageBackend> opener) {
-        this(folder, opener, store -> true, null);
+    public StoreHome(Path dir, Function<Path, StorageBackend> opener) {
+        this(dir, opener, store -> true, null);
     }
 
     /**
@@ -55,9 +55,9 @@ public final class StoreHome implements BackendHome {
      * @param reserve the reserved disk space, or null
      */
     public StoreHome(
-            Path folder, Function<Path, StorageBackend> opener, Predicate<Path> fits, @Nullable Reserve reserve) {
+            Path dir, Function<Path, StorageBackend> opener, Predicate<Path> fits, @Nullable DiskReserve reserve) {
         this.reserve = reserve;
-        this.folder = folder;
+        this.dir = dir;
         this.opener = opener;
         this.fits = fits;
     }
@@ -71,13 +71,13 @@ public final class StoreHome implements BackendHome {
                 markComplete(current);
             }
             removeOthers();
-            Path found = Folders.create(store(current));
+            Path found = DurableDirectories.create(store(current));
             boolean fitting = fits.test(found);
             StorageBackend opened = opener.apply(found);
             present = opened;
             return fitting ? opened : rewrite(opened);
         } catch (IOException e) {
-            throw Folders.cannotAccess(folder, e);
+            throw DurableDirectories.cannotAccess(dir, e);
         }
     }
 
@@ -114,7 +114,7 @@ public final class StoreHome implements BackendHome {
     }
 
     private List<String> names() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(dir)) {
             return files.map(file -> file.getFileName().toString()).toList();
         }
     }
@@ -124,7 +124,7 @@ public final class StoreHome implements BackendHome {
         for (String name : names()) {
             String number = name.endsWith(COMPLETE) ? name.substring(0, name.length() - COMPLETE.length()) : name;
             if (number.matches(NUMBER) && Integer.parseInt(number) != current || name.endsWith(SCRATCH)) {
-                remove(folder.resolve(name));
+                remove(dir.resolve(name));
             }
         }
     }
@@ -138,20 +138,20 @@ public final class StoreHome implements BackendHome {
     }
 
     private Path store(int number) {
-        return folder.resolve(Integer.toString(number));
+        return dir.resolve(Integer.toString(number));
     }
 
     private void markComplete(int number) throws IOException {
-        Files.createFile(folder.resolve(number + COMPLETE));
-        Folders.sync(folder);
+        Files.createFile(dir.resolve(number + COMPLETE));
+        DurableDirectories.sync(dir);
     }
 
     @Override
     public Staged stage() {
         try {
-            return new Filling(current + 1);
+            return new StagedStore(current + 1);
         } catch (IOException e) {
-            throw new ConfigException("cannot prepare a directory for a snapshot in " + folder + ": " + e.getMessage());
+            throw new ConfigException("cannot prepare a directory for a snapshot in " + dir + ": " + e.getMessage());
         }
     }
 
@@ -161,7 +161,7 @@ public final class StoreHome implements BackendHome {
         Integer number = replaced.remove(closed);
         if (number != null) {
             try {
-                Files.deleteIfExists(folder.resolve(number + COMPLETE));
+                Files.deleteIfExists(dir.resolve(number + COMPLETE));
                 remove(store(number));
             } catch (IOException e) {
                 LOG.atWarn()
@@ -173,29 +173,29 @@ public final class StoreHome implements BackendHome {
     }
 
     @Override
-    public void giveRoom() {
+    public void releaseReservedSpace() {
         if (reserve != null) {
             reserve.give();
         }
     }
 
     @Override
-    public void keepRoom() {
+    public void reserveSpace() {
         if (reserve != null) {
             reserve.fill();
         }
     }
 
-    private final class Filling implements Staged {
+    private final class StagedStore implements Staged {
         private final int number;
         private final StorageBackend backend;
 
-        Filling(int number) throws IOException {
+        StagedStore(int number) throws IOException {
             this.number = number;
             if (Files.exists(store(number))) {
                 remove(store(number));
             }
-            this.backend = opener.apply(Folders.create(store(number)));
+            this.backend = opener.apply(DurableDirectories.create(store(number)));
         }
 
         @Override
@@ -205,7 +205,7 @@ public final class StoreHome implements BackendHome {
 
         @Override
         public Path scratch() {
-            return folder.resolve(number + SCRATCH);
+            return dir.resolve(number + SCRATCH);
         }
 
         @Override

@@ -23,23 +23,23 @@ import java.util.stream.Stream;
  */
 public record StoreOpener(StorageBackendProvider backend, ConfigValues config, Sealing sealing, MemberIdentity owner) {
     /** Opens the store in a directory. */
-    public StorageBackend open(Path folder) {
-        boolean sealed = isNew(folder) ? sealing.isOn() : SealedBackendProvider.isSealed(folder);
+    public StorageBackend open(Path dir) {
+        boolean sealed = isNew(dir) ? sealing.isOn() : SealedBackendProvider.isSealed(dir);
         String name = "cluster %x member %x".formatted(owner.clusterId(), owner.memberId());
         StorageBackendProvider provider = sealed ? new SealedBackendProvider(backend, sealing, name) : backend;
-        return PluginCalls.in(backend, () -> provider.open(config, new StorageBackendContext(folder, Node.tables())));
+        return PluginCalls.in(backend, () -> provider.open(config, new StorageBackendContext(dir, Node.tables())));
     }
 
     /** Returns true if the store is new or its encryption matches the configuration. */
-    public boolean fits(Path folder) {
-        return SealedBackendProvider.isSealed(folder) == sealing.isOn() || isNew(folder);
+    public boolean fits(Path dir) {
+        return SealedBackendProvider.isSealed(dir) == sealing.isOn() || isNew(dir);
     }
 
-    private static boolean isNew(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static boolean isNew(Path dir) {
+        try (Stream<Path> files = Files.list(dir)) {
             return files.findAny().isEmpty();
         } catch (IOException e) {
-            throw Folders.cannotAccess(folder, e);
+            throw DurableDirectories.cannotAccess(dir, e);
         }
     }
 }

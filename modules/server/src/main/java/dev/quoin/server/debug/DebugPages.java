@@ -27,7 +27,7 @@ public final class DebugPages implements Pages {
      */
     public DebugPages(Supplier<ConsensusStatus> consensus, long memberId, Agent agent, boolean deep) {
         PageHandler vars = onAgent(agent, () -> Variables.page(consensus.get(), memberId));
-        PageHandler index = (request, answer) -> answer.accept(Page.text(INDEX));
+        PageHandler index = (request, response) -> response.accept(Page.text(INDEX));
         pages = deep
                 ? Map.of(
                         "/debug/vars", vars,
@@ -39,11 +39,11 @@ public final class DebugPages implements Pages {
     }
 
     private static PageHandler onAgent(Agent agent, Supplier<Page> page) {
-        return (request, answer) -> {
+        return (request, response) -> {
             if (!request.method().equals("GET")) {
-                answer.accept(Page.onlyAllowed("GET"));
-            } else if (!agent.offer(() -> answer.accept(page.get()))) {
-                answer.accept(Page.error(503, "too many pending requests for this endpoint"));
+                response.accept(Page.onlyAllowed("GET"));
+            } else if (!agent.offer(() -> response.accept(page.get()))) {
+                response.accept(Page.error(503, "too many pending requests for this endpoint"));
             }
         };
     }

@@ -32,17 +32,17 @@ final class RecordingPage implements PageHandler {
     }
 
     @Override
-    public void serve(PageRequest request, Consumer<Page> answer) {
+    public void serve(PageRequest request, Consumer<Page> response) {
         int seconds = seconds(request.first("seconds"));
         if (!request.method().equals("GET")) {
-            answer.accept(Page.onlyAllowed("GET"));
+            response.accept(Page.onlyAllowed("GET"));
         } else if (seconds < 1) {
-            answer.accept(Page.error(400, "seconds must be a whole number from 1 to " + MAX_SECONDS));
+            response.accept(Page.error(400, "seconds must be a whole number from 1 to " + MAX_SECONDS));
         } else if (!underWay.compareAndSet(false, true)) {
-            answer.accept(Page.error(503, "a recording is already in progress"));
-        } else if (!agent.offer(() -> record(seconds, answer))) {
+            response.accept(Page.error(503, "a recording is already in progress"));
+        } else if (!agent.offer(() -> record(seconds, response))) {
             underWay.set(false);
-            answer.accept(Page.error(503, "too many pending requests for this endpoint"));
+            response.accept(Page.error(503, "too many pending requests for this endpoint"));
         }
     }
 
@@ -61,15 +61,15 @@ final class RecordingPage implements PageHandler {
 
     // Closed by the task that ends it.
     @SuppressWarnings("resource")
-    private void record(int seconds, Consumer<Page> answer) {
+    private void record(int seconds, Consumer<Page> response) {
         try {
             Recording recording = new Recording(Configuration.getConfiguration("profile"));
             recording.setMaxSize(MAX_BYTES);
             recording.start();
-            agent.schedule(TimeUnit.SECONDS.toNanos(seconds), () -> answer.accept(end(recording)));
+            agent.schedule(TimeUnit.SECONDS.toNanos(seconds), () -> response.accept(end(recording)));
         } catch (IOException | ParseException | RuntimeException e) {
             underWay.set(false);
-            answer.accept(failed(e));
+            response.accept(failed(e));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.quoin.server.discovery;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.server.config.ClusterSource;
 import dev.quoin.server.config.InitialCluster;
 import dev.quoin.server.config.NodeOptions;
@@ -78,7 +78,7 @@ public final class RegistryDiscovery {
         words.add("--dial-timeout=" + text(timeouts.dial()));
         words.add("--command-timeout=" + text(timeouts.request()));
         words.add("--keepalive-time=" + text(timeouts.keepAlive()));
-        words.add("--keepalive-timeout=" + text(timeouts.keepAliveAnswer()));
+        words.add("--keepalive-timeout=" + text(timeouts.keepAliveTimeout()));
         words.add("--insecure-transport=" + tls.insecureTransport());
         words.add("--insecure-skip-tls-verify=" + tls.skipVerify());
         given(words, "cert", tls.cert());
@@ -88,7 +88,7 @@ public final class RegistryDiscovery {
         given(words, "password", registry.password());
         words.add("--");
         words.add(registry.token());
-        long id = new FoundingMembers(
+        long id = new InitialMembers(
                         options.joining().cluster().texts(),
                         options.joining().cluster().token())
                 .identity(options.identity().name())

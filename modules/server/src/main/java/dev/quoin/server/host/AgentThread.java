@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
  * enlarges the batch. Otherwise the yield costs about 1 microsecond.
  */
 final class AgentThread extends Thread {
-    final Visits visits;
+    final InlineExecution visits;
 
     private final ThreadAgent own;
     private final Clock clock;
@@ -28,7 +28,7 @@ final class AgentThread extends Thread {
         this.own = own;
         this.clock = clock;
         this.yielding = new YieldStrategy(clock, tuning);
-        this.visits = new Visits(own, clock, tuning);
+        this.visits = new InlineExecution(own, clock, tuning);
     }
 
     boolean isAsleep() {
@@ -81,7 +81,7 @@ final class AgentThread extends Thread {
         } finally {
             own.running.unlock();
         }
-        visits.make();
+        visits.runPlanned();
         return worked;
     }
 

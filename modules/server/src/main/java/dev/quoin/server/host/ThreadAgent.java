@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * An agent with a dedicated platform thread. While the thread is awake, submitting a task costs one compare-and-set and
- * a few reads. A batch may also run on another agent's thread; see {@link Visits}.
+ * a few reads. A batch may also run on another agent's thread; see {@link InlineExecution}.
  */
 final class ThreadAgent implements Agent {
     final Inbox inbox;

@@ -27,11 +27,11 @@ public final class ThreadHost implements Host {
     private final Disk disk;
     private final PrometheusMeters meters;
     private final IntConsumer halt;
-    private volatile Blame blame = thrown -> null;
+    private volatile FailureExplainer blame = thrown -> null;
 
     /** Translates a failure into a more helpful message for the operator. */
     @FunctionalInterface
-    public interface Blame {
+    public interface FailureExplainer {
         /** Returns a one-line explanation, or null if there is none. */
         @Nullable
         String line(Throwable thrown);
@@ -105,7 +105,7 @@ public final class ThreadHost implements Host {
     }
 
     /** Sets the function that may replace the reason given to {@link #fatal} with a better one. */
-    public void blame(Blame known) {
+    public void blame(FailureExplainer known) {
         blame = known;
     }
 

@@ -11,14 +11,14 @@ import dev.quoin.api.host.Clock;
  */
 final class YieldStrategy {
 
-    private static final int MOST_LEFT_OUT = 1023;
+    private static final int MAX_SKIPPED = 1023;
 
     private final Clock clock;
     private final long longNanos;
     /** The number of yields to skip after a slow one. It doubles with each slow yield. */
     private int pause;
 
-    private int toLeaveOut;
+    private int yieldsToSkip;
 
     YieldStrategy(Clock clock, Tuning tuning) {
         this.longNanos = 1000L * tuning.yieldMicros();
@@ -30,14 +30,14 @@ final class YieldStrategy {
         if (longNanos == 0) {
             return;
         }
-        if (toLeaveOut > 0) {
-            toLeaveOut--;
+        if (yieldsToSkip > 0) {
+            yieldsToSkip--;
             return;
         }
         long begun = clock.nanoTime();
         Thread.yield();
         boolean tookLong = clock.nanoTime() - begun > longNanos;
-        pause = tookLong ? Math.min(MOST_LEFT_OUT, 2 * pause + 1) : pause / 2;
-        toLeaveOut = tookLong ? pause : 0;
+        pause = tookLong ? Math.min(MAX_SKIPPED, 2 * pause + 1) : pause / 2;
+        yieldsToSkip = tookLong ? pause : 0;
     }
 }

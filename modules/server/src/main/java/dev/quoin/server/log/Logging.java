@@ -32,7 +32,7 @@ public final class Logging {
     public static final Marker FATAL = new BasicMarkerFactory().getMarker("FATAL");
 
     /** Libraries whose info messages are only useful for debugging. */
-    private static final List<String> TALKATIVE = List.of("io.netty", "io.grpc");
+    private static final List<String> VERBOSE_LIBRARIES = List.of("io.netty", "io.grpc");
 
     private static final Set<String> STREAMS = Set.of("default", "stderr", "stdout");
 
@@ -55,7 +55,7 @@ public final class Logging {
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(level(values.text("log-level")));
         if (!root.getLevel().equals(Level.DEBUG)) {
-            TALKATIVE.forEach(name -> context.getLogger(name).setLevel(Level.WARN));
+            VERBOSE_LIBRARIES.forEach(name -> context.getLogger(name).setLevel(Level.WARN));
         }
         RotationOptions rotation = rotation(values, outputs);
         for (String output : outputs.isEmpty() ? List.of("default") : outputs) {

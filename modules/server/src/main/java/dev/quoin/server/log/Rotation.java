@@ -12,17 +12,17 @@ import java.nio.file.Path;
 
 /** Rotates a log file when it is full. */
 final class Rotation extends RollingPolicyBase {
-    private final FormerFiles former;
+    private final RotatedFiles rotatedFiles;
 
-    private Rotation(FormerFiles former) {
-        this.former = former;
+    private Rotation(RotatedFiles rotatedFiles) {
+        this.rotatedFiles = rotatedFiles;
     }
 
     /** Returns a rotating appender. The caller sets its file and encoder. */
     static RollingFileAppender<ILoggingEvent> appender(Context context, Path file, RotationOptions options) {
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         appender.setContext(context);
-        Rotation rotation = new Rotation(new FormerFiles(file, options));
+        Rotation rotation = new Rotation(new RotatedFiles(file, options));
         rotation.setContext(context);
         rotation.setParent(appender);
         rotation.start();
@@ -42,11 +42,11 @@ final class Rotation extends RollingPolicyBase {
     @Override
     public void rollover() throws RolloverFailure {
         try {
-            former.add();
+            rotatedFiles.add();
         } catch (IOException e) {
             throw new RolloverFailure("cannot rotate the log file", e);
         }
-        former.tidyLater(error -> addWarn("failed to clean up rotated log files", error));
+        rotatedFiles.cleanUpAsync(error -> addWarn("failed to clean up rotated log files", error));
     }
 
     @Override

@@ -24,10 +24,10 @@ public final class Exposition {
 
     Exposition(PrometheusRegistry registry) {
         this.registry = registry;
-        beforeFirstLook(() -> JvmFigures.show(registry));
+        beforeFirstScrape(() -> JvmMetricsBinder.show(registry));
     }
 
-    void beforeFirstLook(Runnable task) {
+    void beforeFirstScrape(Runnable task) {
         first.add(task);
     }
 

@@ -23,14 +23,14 @@ public final class MetricsPage implements PageHandler {
     }
 
     @Override
-    public void serve(PageRequest request, Consumer<Page> answer) {
+    public void serve(PageRequest request, Consumer<Page> response) {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-            answer.accept(Page.onlyAllowed("GET"));
+            response.accept(Page.onlyAllowed("GET"));
             return;
         }
         String accept = request.headers().apply("accept");
-        if (!agent.offer(() -> answer.accept(page(accept)))) {
-            answer.accept(Page.error(503, "too many pending metrics requests"));
+        if (!agent.offer(() -> response.accept(page(accept)))) {
+            response.accept(Page.error(503, "too many pending metrics requests"));
         }
     }
 

@@ -47,8 +47,8 @@ public final class PrometheusMeters implements Meters {
     }
 
     /** Runs a task before the first scrape. Use it to register metrics that would slow down startup. */
-    public void beforeFirstLook(Runnable task) {
-        exposition.beforeFirstLook(task);
+    public void beforeFirstScrape(Runnable task) {
+        exposition.beforeFirstScrape(task);
     }
 
     /** Returns the renderer for all metrics. */
@@ -60,14 +60,14 @@ public final class PrometheusMeters implements Meters {
      * Registers a counter whose set of series changes over time.
      *
      * @param label the label that distinguishes the series
-     * @param figures called on every scrape
+     * @param valuesByLabel called on every scrape
      */
-    public void changing(String name, String help, String label, Supplier<Map<String, Double>> figures) {
+    public void changing(String name, String help, String label, Supplier<Map<String, Double>> valuesByLabel) {
         CounterWithCallback.builder()
                 .name(name)
                 .help(help)
                 .labelNames(label)
-                .callback(shown -> figures.get().forEach((value, figure) -> shown.call(figure, value)))
+                .callback(shown -> valuesByLabel.get().forEach((value, figure) -> shown.call(figure, value)))
                 .register(registry);
     }
 

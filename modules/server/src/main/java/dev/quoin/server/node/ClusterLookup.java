@@ -50,7 +50,7 @@ final class ClusterLookup {
     @Nullable
     KnownCluster glance() {
         List<CompletableFuture<KnownCluster>> answers = ask().stream()
-                .map(answer -> answer.orTimeout(GLANCE.toNanos(), TimeUnit.NANOSECONDS))
+                .map(response -> response.orTimeout(GLANCE.toNanos(), TimeUnit.NANOSECONDS))
                 .toList();
         return await(answers, false).cluster;
     }
@@ -78,11 +78,11 @@ final class ClusterLookup {
     @Nullable
     String misfit(String apiVersion) {
         List<CompletableFuture<MemberVersion>> answers = urls.stream()
-                .map(url -> VersionRpc.ask(questions, url).orTimeout(GLANCE.toNanos(), TimeUnit.NANOSECONDS))
+                .map(url -> VersionRpc.query(questions, url).orTimeout(GLANCE.toNanos(), TimeUnit.NANOSECONDS))
                 .toList();
-        for (CompletableFuture<MemberVersion> answer : answers) {
+        for (CompletableFuture<MemberVersion> response : answers) {
             try {
-                String misfit = answer.join().misfit(apiVersion);
+                String misfit = response.join().incompatibility(apiVersion);
                 if (misfit != null) {
                     return misfit;
                 }
@@ -94,16 +94,16 @@ final class ClusterLookup {
     }
 
     private List<CompletableFuture<KnownCluster>> ask() {
-        return urls.stream().map(url -> MembersRpc.ask(questions, url)).toList();
+        return urls.stream().map(url -> MembersRpc.query(questions, url)).toList();
     }
 
     private Round await(List<CompletableFuture<KnownCluster>> answers, boolean tell) {
         boolean slow = false;
         for (int i = 0; i < urls.size(); i++) {
             try {
-                KnownCluster answer = answers.get(i).join();
-                if (!answer.members().isEmpty()) {
-                    return new Round(answer, false);
+                KnownCluster response = answers.get(i).join();
+                if (!response.members().isEmpty()) {
+                    return new Round(response, false);
                 }
             } catch (CompletionException e) {
                 slow |= e.getCause() instanceof ClusterException failure && failure.reason() == Reason.TIMEOUT;

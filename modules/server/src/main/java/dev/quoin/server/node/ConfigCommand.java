@@ -12,7 +12,7 @@ import dev.quoin.server.config.Settings;
 import dev.quoin.server.config.TracingKeys;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.plugin.PluginCatalog;
-import dev.quoin.server.plugin.PluginFolders;
+import dev.quoin.server.plugin.PluginDirectories;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
@@ -49,10 +49,10 @@ public final class ConfigCommand {
                     options.plugins(), TracingKeys.provider(settings.node()), settings.chosenByFlag(), plugins);
             // Plugins loaded just now may have keys that the first pass did not know.
             Settings complete = StartSettings.read(flags, variables, plugins);
-            providers.requireTaken(complete);
+            providers.rejectUnusedFlags(complete);
             providers.all().forEach(complete::of);
             MemoryBudget.ofLauncher().check(complete.node());
-            PluginFolders.requireSeen(complete.node());
+            PluginDirectories.requireSeen(complete.node());
             if (arguments.contains(CHECK)) {
                 new StartCheck(options, complete, providers).run();
                 out.println("configuration is valid");

@@ -91,7 +91,7 @@ public final class EmbeddedNode implements AutoCloseable {
         MemoryBudget.ofLauncher().check(values);
         Providers providers =
                 Providers.choose(options.plugins(), TracingKeys.provider(values), settings.chosenByFlag(), plugins);
-        providers.requireTaken(settings);
+        providers.rejectUnusedFlags(settings);
         StartLog.write(settings, options);
         IDLE.stream()
                 .filter(values::isGiven)
@@ -114,16 +114,16 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ConfigException with a one-line message, if no leader is found in time, the cluster rejects this member,
      *     or binding fails
      */
-    public List<InetSocketAddress> serve(Duration patience) {
+    public List<InetSocketAddress> serve(Duration timeout) {
         CompletableFuture<Boolean> ready = new CompletableFuture<>();
         assembly.whenReady(() -> ready.complete(true));
-        assembly.whenStranger(() -> ready.completeExceptionally(MemberBootstrap.stranger(assembly.memberId())));
+        assembly.whenDirectoryIdMismatch(() -> ready.completeExceptionally(MemberBootstrap.stranger(assembly.memberId())));
         assembly.whenRemoved(() -> ready.completeExceptionally(
                 new ConfigException("the member has been permanently removed from the cluster")));
         try {
-            if (!ready.completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
+            if (!ready.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .join()) {
-                throw new ConfigException("the member found no leader within " + patience.toSeconds()
+                throw new ConfigException("the member found no leader within " + timeout.toSeconds()
                         + " s: a majority of the cluster's members must run and reach each other");
             }
         } catch (CompletionException e) {

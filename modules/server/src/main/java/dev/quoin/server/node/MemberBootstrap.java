@@ -4,7 +4,7 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.Bootstrap;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
-import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.KnownCluster;
 import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.server.config.NodeOptions;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Bootstraps a member without data by founding or joining a cluster. The rules and messages are etcd's. */
 final class MemberBootstrap implements Supplier<BootstrapPlan> {
     private final NodeOptions options;
-    private final FoundingMembers founders;
+    private final InitialMembers founders;
     private final Supplier<PeerTransport> transport;
 
     /**
@@ -26,7 +26,7 @@ final class MemberBootstrap implements Supplier<BootstrapPlan> {
      *
      * @param transport supplies a transport that is used only for peer RPCs; this class closes it
      */
-    MemberBootstrap(NodeOptions options, FoundingMembers founders, Supplier<PeerTransport> transport) {
+    MemberBootstrap(NodeOptions options, InitialMembers founders, Supplier<PeerTransport> transport) {
         this.options = options;
         this.founders = founders;
         this.transport = transport;

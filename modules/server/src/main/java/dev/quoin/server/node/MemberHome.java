@@ -1,13 +1,13 @@
 package dev.quoin.server.node;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.DataDirectory;
-import dev.quoin.server.data.Folders;
-import dev.quoin.server.data.Guard;
+import dev.quoin.server.data.DurableDirectories;
+import dev.quoin.server.data.EtcdGuardFile;
 import dev.quoin.server.data.MemberFile;
-import dev.quoin.server.data.Reserve;
+import dev.quoin.server.data.DiskReserve;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param plan the member's bootstrap plan
  * @param log the log directory
- * @param life the data directory ID
+ * @param directoryId the data directory ID
  */
-record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long life) implements AutoCloseable {
+record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long directoryId) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberHome.class);
 
     /**
@@ -30,7 +30,7 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long li
      *
      * @param bootstrap called if the member has no data
      */
-    static MemberHome open(NodeOptions options, FoundingMembers founders, Supplier<BootstrapPlan> bootstrap) {
+    static MemberHome open(NodeOptions options, InitialMembers founders, Supplier<BootstrapPlan> bootstrap) {
         DataDirectory directory = DataDirectory.open(options.identity().dataDir());
         try {
             return open(options, founders, bootstrap, directory);
@@ -41,7 +41,7 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long li
     }
 
     private static MemberHome open(
-            NodeOptions options, FoundingMembers founders, Supplier<BootstrapPlan> bootstrap, DataDirectory directory) {
+            NodeOptions options, InitialMembers founders, Supplier<BootstrapPlan> bootstrap, DataDirectory directory) {
         Optional<MemberFile> found = directory.identity();
         LOG.atInfo()
                 .addKeyValue("data-dir", options.identity().dataDir())
@@ -56,8 +56,8 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long li
         if (found.isEmpty()) {
             directory.record(member);
         }
-        Guard.place(log);
-        return new MemberHome(directory, plan, log, member.life());
+        EtcdGuardFile.place(log);
+        return new MemberHome(directory, plan, log, member.directoryId());
     }
 
     /**
@@ -81,22 +81,22 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long li
 
     private static Path log(NodeOptions options, DataDirectory directory) {
         if (options.identity().walDir() == null) {
-            Guard.requireNotEtcds("log directory", directory.log());
+            EtcdGuardFile.requireNotEtcds("log directory", directory.log());
             return directory.log();
         }
         try {
-            Path log = Folders.create(options.identity().walDir());
-            Guard.requireNotEtcds("--wal-dir", log);
+            Path log = DurableDirectories.create(options.identity().walDir());
+            EtcdGuardFile.requireNotEtcds("--wal-dir", log);
             return log;
         } catch (IOException e) {
-            throw Folders.cannotAccess("--wal-dir", options.identity().walDir(), e);
+            throw DurableDirectories.cannotAccess("--wal-dir", options.identity().walDir(), e);
         }
     }
 
     /** Returns the reserved disk space, releasing part of it if a volume is already full. */
-    Reserve reserve() {
+    DiskReserve reserve() {
         Path member = directory.member();
-        Reserve reserve = log.startsWith(member) ? new Reserve(member) : new Reserve(member, log);
+        DiskReserve reserve = log.startsWith(member) ? new DiskReserve(member) : new DiskReserve(member, log);
         reserve.beforeStart();
         return reserve;
     }

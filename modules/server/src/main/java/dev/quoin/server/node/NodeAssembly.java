@@ -25,7 +25,7 @@ import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.core.audit.AuditHook;
-import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.node.CloseStack;
 import dev.quoin.core.node.Node;
 import dev.quoin.core.node.NodeEnvironment;
@@ -36,9 +36,9 @@ import dev.quoin.server.config.AuditOptions;
 import dev.quoin.server.config.EncryptionKeys;
 import dev.quoin.server.config.ListenUrls;
 import dev.quoin.server.config.NodeOptions;
-import dev.quoin.server.config.ObservingOptions;
+import dev.quoin.server.config.ObservabilityOptions;
 import dev.quoin.server.config.Settings;
-import dev.quoin.server.data.Reserve;
+import dev.quoin.server.data.DiskReserve;
 import dev.quoin.server.data.StoreHome;
 import dev.quoin.server.data.StoreOpener;
 import dev.quoin.server.debug.DebugPages;
@@ -47,7 +47,7 @@ import dev.quoin.server.host.MemoryTrimmer;
 import dev.quoin.server.host.ThreadHost;
 import dev.quoin.server.host.Tuning;
 import dev.quoin.server.metrics.MetricsPage;
-import dev.quoin.server.metrics.ProcessFigures;
+import dev.quoin.server.metrics.ProcessMetricsBinder;
 import dev.quoin.server.metrics.PrometheusMeters;
 import dev.quoin.server.plugin.PluginCalls;
 import java.net.InetSocketAddress;
@@ -83,7 +83,7 @@ final class NodeAssembly implements AutoCloseable {
     /** The host that components see, possibly wrapped by the embedding program. */
     private final Host seen;
 
-    private final ObservingOptions observing;
+    private final ObservabilityOptions observing;
     private final CloseStack opened = new CloseStack();
     private final AuditHook audit;
     private final @Nullable Tracing tracing;
@@ -98,12 +98,12 @@ final class NodeAssembly implements AutoCloseable {
         this.options = options;
         this.settings = settings;
         this.providers = providers;
-        observing = ObservingOptions.of(settings.node());
+        observing = ObservabilityOptions.of(settings.node());
         disk = new FileDisk(!options.durability().unsafeNoFsync(), EncryptionKeys.read(settings.node()));
         host = new ThreadHost(new PrometheusMeters(observing.extensive()), around.disk(disk), code -> around.failed());
         seen = around.host(host);
         host.blame(providers.catalog()::misfit);
-        ProcessFigures.show(host.meters());
+        ProcessMetricsBinder.show(host.meters());
         Tuning tuning = Tuning.of(host.knobs());
         try {
             audit = audit();
@@ -118,7 +118,7 @@ final class NodeAssembly implements AutoCloseable {
             node = opened.add(node(home, store, peers));
             pages = pages();
             ServerMetrics.prefixes(host.meters(), node.calls().prefixes());
-            host.meters().beforeFirstLook(node.calls()::show);
+            host.meters().beforeFirstScrape(node.calls()::register);
             ServerMetrics.features(host.meters(), settings.node());
             ClientTransports clients =
                     new ClientTransports(settings, options.urls(), clientContext(), providers.transports());
@@ -214,7 +214,7 @@ final class NodeAssembly implements AutoCloseable {
     }
 
     private MemberHome memberHome() {
-        FoundingMembers founders = new FoundingMembers(
+        InitialMembers founders = new InitialMembers(
                 options.joining().cluster().texts(), options.joining().cluster().token());
         MemberBootstrap bootstrap = new MemberBootstrap(options, founders, () -> peers(new MemberIdentity(0, 0)));
         return MemberHome.open(options, founders, bootstrap);
@@ -226,22 +226,22 @@ final class NodeAssembly implements AutoCloseable {
                 settings.of(providers.backend()),
                 host.disk().sealing(),
                 home.plan().identity());
-        Reserve reserve = home.reserve();
+        DiskReserve reserve = home.reserve();
         disk.whenFull(reserve::give);
-        return new StoreHome(home.directory().store(), folder -> openBackend(opener, folder), opener::fits, reserve);
+        return new StoreHome(home.directory().store(), dir -> openBackend(opener, dir), opener::fits, reserve);
     }
 
     private Node node(MemberHome home, StoreHome store, PeerTransport peers) {
         BootstrapPlan plan = home.plan();
         PeerHub hub = new PeerHub(around.peers(peers));
         return new Node(
-                NodeConfigs.node(options, observing, plan.identity(), home.life()),
+                NodeConfigs.node(options, observing, plan.identity(), home.directoryId()),
                 new NodeEnvironment(seen, store, hub, plan.known(), audit, tracing),
                 machine -> engine(home, hub, machine));
     }
 
-    private StorageBackend openBackend(StoreOpener opener, Path folder) {
-        StorageBackend backend = opener.open(folder);
+    private StorageBackend openBackend(StoreOpener opener, Path dir) {
+        StorageBackend backend = opener.open(dir);
         LOG.atInfo().addKeyValue("backend", providers.backend().name()).log("opened backend");
         return backend;
     }
@@ -317,8 +317,8 @@ final class NodeAssembly implements AutoCloseable {
     }
 
     /** Runs a task once this member has learnt that its cluster knows it with another data directory. */
-    void whenStranger(Runnable task) {
-        node.whenStranger(task);
+    void whenDirectoryIdMismatch(Runnable task) {
+        node.onDirectoryIdMismatch(task);
     }
 
     /** Listens for clients and returns the bound addresses. */

@@ -13,7 +13,7 @@ import dev.quoin.core.watch.WatchOptions;
 import dev.quoin.server.config.MemoryBudget;
 import dev.quoin.server.config.NodeLimits;
 import dev.quoin.server.config.NodeOptions;
-import dev.quoin.server.config.ObservingOptions;
+import dev.quoin.server.config.ObservabilityOptions;
 import java.net.URI;
 import java.time.Duration;
 
@@ -31,7 +31,7 @@ final class NodeConfigs {
 
     private NodeConfigs() {}
 
-    static NodeConfig node(NodeOptions options, ObservingOptions observing, MemberIdentity identity, long life) {
+    static NodeConfig node(NodeOptions options, ObservabilityOptions observing, MemberIdentity identity, long life) {
         NodeLimits limits = options.limits();
         MemberInfo member = new MemberInfo(
                 identity,

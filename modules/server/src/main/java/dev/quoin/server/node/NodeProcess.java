@@ -16,7 +16,7 @@ import dev.quoin.server.discovery.RegistryDiscovery;
 import dev.quoin.server.discovery.SrvDiscovery;
 import dev.quoin.server.log.Logging;
 import dev.quoin.server.plugin.PluginCatalog;
-import dev.quoin.server.plugin.PluginFolders;
+import dev.quoin.server.plugin.PluginDirectories;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,10 +54,10 @@ public final class NodeProcess {
         ConfigValues values = settings.node();
         NodeOptions options = NodeOptions.of(values);
         MemoryBudget.ofLauncher().check(values);
-        PluginFolders.requireSeen(values);
+        PluginDirectories.requireSeen(values);
         Providers providers =
                 Providers.choose(options.plugins(), TracingKeys.provider(values), settings.chosenByFlag(), plugins);
-        providers.requireTaken(settings);
+        providers.rejectUnusedFlags(settings);
         Logging.start(values);
         StartLog.write(settings, options);
         options = discovered(options, plugins);
@@ -80,7 +80,7 @@ public final class NodeProcess {
         if (removed) {
             System.exit(0);
         }
-        signal.obey(ORDERLY_EXIT || plugins.hasDropped());
+        signal.exitProcess(ORDERLY_EXIT || plugins.hasThirdPartyPlugins());
     }
 
     /** Runs discovery, which only a member without data needs. */
@@ -111,7 +111,7 @@ public final class NodeProcess {
             CompletableFuture<Void> removed = new CompletableFuture<>();
             node.whenReady(() -> ready.complete(null));
             node.whenRemoved(() -> removed.complete(null));
-            node.whenStranger(() -> removed.completeExceptionally(MemberBootstrap.stranger(node.memberId())));
+            node.whenDirectoryIdMismatch(() -> removed.completeExceptionally(MemberBootstrap.stranger(node.memberId())));
             // A node that waits for its cluster must be stoppable too.
             awaitAny(ready, removed, signal.received());
             List<InetSocketAddress> addresses = ready.isDone() ? node.serve() : List.of();
@@ -129,9 +129,9 @@ public final class NodeProcess {
                     .log("server error");
             LOG.warn("data-dir used by this member must be removed");
             // If a client asked this member to remove itself, let the response go out first.
-            CompletableFuture<Void> answered =
+            CompletableFuture<Void> responded =
                     new CompletableFuture<Void>().completeOnTimeout(null, REMOVED_GRACE_SECONDS, TimeUnit.SECONDS);
-            CompletableFuture.anyOf(signal.received(), answered).join();
+            CompletableFuture.anyOf(signal.received(), responded).join();
             return true;
         }
     }

@@ -93,7 +93,7 @@ record Providers(
      *
      * @throws dev.quoin.api.config.ConfigException naming the first such flag
      */
-    void requireTaken(Settings settings) {
+    void rejectUnusedFlags(Settings settings) {
         settings.requireOwners(all());
         for (String key : List.of("snapshot-catchup-entries", "max-wals", "initial-election-tick-advance")) {
             settings.requireTaken(key, consensus);

@@ -31,25 +31,25 @@ final class ServiceManager {
     private ServiceManager() {}
 
     static void ready() {
-        tell("READY=1");
+        notifySystemd("READY=1");
     }
 
     static void stopping() {
-        tell("STOPPING=1");
+        notifySystemd("STOPPING=1");
     }
 
-    private static void tell(String state) {
+    private static void notifySystemd(String state) {
         String socket = System.getenv("NOTIFY_SOCKET");
         if (socket == null || socket.isEmpty()) {
             return;
         }
-        boolean told = false;
+        boolean sent = false;
         try {
-            told = send(socket, state);
+            sent = send(socket, state);
         } catch (Throwable e) {
             LOG.debug("the C library cannot be called", e);
         }
-        if (!told) {
+        if (!sent) {
             LOG.atWarn()
                     .addKeyValue("socket", socket)
                     .addKeyValue("state", state)

@@ -11,7 +11,7 @@ import dev.quoin.server.config.EncryptionKeys;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.data.DataDirectory;
-import dev.quoin.server.data.Guard;
+import dev.quoin.server.data.EtcdGuardFile;
 import dev.quoin.server.data.MemberFile;
 import dev.quoin.server.host.FileDisk;
 import dev.quoin.server.host.ThreadHost;
@@ -60,11 +60,11 @@ final class StartCheck {
 
     /** Checks the certificates. Any that a provider generates go to a temporary directory. */
     private void certificates(ThreadHost host) {
-        Path folder = null;
+        Path dir = null;
         try {
-            folder = Files.createTempDirectory("quoin-check");
+            dir = Files.createTempDirectory("quoin-check");
             AuthContext context = new AuthContext(
-                    host, folder, options.urls().listenClient(), options.urls().listenPeer());
+                    host, dir, options.urls().listenClient(), options.urls().listenPeer());
             Authenticator authenticator = Authenticators.open(providers.auth(), settings::of, context);
             try {
                 NodeAssembly.requireTls(options.urls(), authenticator);
@@ -74,25 +74,25 @@ final class StartCheck {
         } catch (IOException e) {
             throw new ConfigException("cannot create a temporary directory: " + e.getMessage());
         } finally {
-            if (folder != null) {
-                remove(folder);
+            if (dir != null) {
+                remove(dir);
             }
         }
     }
 
-    private static void remove(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static void remove(Path dir) {
+        try (Stream<Path> files = Files.walk(dir)) {
             List<Path> innermostFirst = files.sorted(Comparator.reverseOrder()).toList();
             for (Path file : innermostFirst) {
                 Files.delete(file);
             }
         } catch (IOException e) {
-            throw new ConfigException("cannot remove the temporary directory " + folder + ": " + e.getMessage());
+            throw new ConfigException("cannot remove the temporary directory " + dir + ": " + e.getMessage());
         }
     }
 
     private void data() {
-        Optional<MemberFile> member = DataDirectory.look(options.identity().dataDir());
+        Optional<MemberFile> member = DataDirectory.check(options.identity().dataDir());
         if (member.isPresent()) {
             MemberHome.requireSame(options, member.get());
         } else {
@@ -100,7 +100,7 @@ final class StartCheck {
         }
         Path log = options.identity().walDir();
         if (log != null && Files.exists(log)) {
-            Guard.requireNotEtcds("--wal-dir", log);
+            EtcdGuardFile.requireNotEtcds("--wal-dir", log);
         }
     }
 }

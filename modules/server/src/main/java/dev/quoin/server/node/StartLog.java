@@ -3,7 +3,7 @@ package dev.quoin.server.node;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
-import dev.quoin.server.config.WithoutEffect;
+import dev.quoin.server.config.IgnoredFlags;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,9 +39,9 @@ final class StartLog {
     /** Warns about each given setting that has no effect. */
     private static void withoutEffect(Settings settings) {
         ConfigValues values = settings.node();
-        for (String name : WithoutEffect.names()) {
+        for (String name : IgnoredFlags.names()) {
             if (values.isGiven(name)) {
-                withoutEffect(name, String.valueOf(WithoutEffect.reason(name)));
+                withoutEffect(name, String.valueOf(IgnoredFlags.reason(name)));
             }
         }
         settings.gone().forEach(StartLog::withoutEffect);

@@ -90,7 +90,7 @@ final class StopSignal {
      *
      * @param runHooks whether to run the JVM's orderly shutdown, which the signal's default action skips
      */
-    void obey(boolean runHooks) {
+    void exitProcess(boolean runHooks) {
         Signal signal = received.join();
         // The kernel does not let a signal end process 1 by default.
         if (ProcessHandle.current().pid() == 1) {

@@ -72,7 +72,7 @@ public record FoundProvider(Kind kind, Provider provider, String name, String mo
     }
 
     /** Fails early if the provider lacks an interface method because it was compiled for another API version. */
-    void requireWhole() {
+    void requireAllMethods() {
         try {
             for (Class<? extends Provider> service : kind.services()) {
                 for (Method method : service.isInstance(provider) ? service.getMethods() : new Method[0]) {

@@ -12,14 +12,14 @@ import java.util.List;
 final class IsolatedLoader extends URLClassLoader {
     private static final String API_PACKAGES = PluginLayer.API + ".";
 
-    private IsolatedLoader(PluginFolder plugin) {
+    private IsolatedLoader(PluginLocation plugin) {
         super("plugin " + plugin.path().getFileName(), urls(plugin), ClassLoader.getPlatformClassLoader());
         HostGrants.passOn(getUnnamedModule());
     }
 
     /** The loader lives as long as the process: the plugin's classes need it. */
     @SuppressWarnings("resource")
-    static List<FoundProvider> load(PluginFolder plugin) {
+    static List<FoundProvider> load(PluginLocation plugin) {
         return Services.in(new IsolatedLoader(plugin), plugin.path());
     }
 
@@ -30,7 +30,7 @@ final class IsolatedLoader extends URLClassLoader {
                 : super.loadClass(name, resolve);
     }
 
-    private static URL[] urls(PluginFolder plugin) {
+    private static URL[] urls(PluginLocation plugin) {
         return plugin.jars().stream().map(IsolatedLoader::url).toArray(URL[]::new);
     }
 

@@ -26,7 +26,7 @@ public final class PluginCatalog {
 
     private final Path home;
     /** The plugin directories. */
-    private final PluginFolders folders;
+    private final PluginDirectories folders;
 
     private final Map<String, String> defaults;
     private final Set<String> shipped;
@@ -35,7 +35,7 @@ public final class PluginCatalog {
     private boolean complete;
 
     private PluginCatalog(
-            Path home, PluginFolders folders, Map<String, String> defaults, Set<String> shipped, Set<String> boot) {
+            Path home, PluginDirectories folders, Map<String, String> defaults, Set<String> shipped, Set<String> boot) {
         this.home = home;
         this.folders = folders;
         this.defaults = defaults;
@@ -56,7 +56,7 @@ public final class PluginCatalog {
                 .collect(Collectors.toMap(line -> line[0], line -> line[1]));
         PluginCatalog catalog = new PluginCatalog(
                 home,
-                PluginFolders.of(home.resolve("plugins")),
+                PluginDirectories.of(home.resolve("plugins")),
                 defaults,
                 new HashSet<>(lines(home.resolve("lib/shipped-plugins"))),
                 boot);
@@ -74,7 +74,7 @@ public final class PluginCatalog {
      */
     public static PluginCatalog ofProgram(
             ClassLoader loader, List<? extends Provider> given, Map<String, String> defaults) {
-        PluginCatalog catalog = new PluginCatalog(Path.of(""), PluginFolders.none(), defaults, Set.of(), Set.of());
+        PluginCatalog catalog = new PluginCatalog(Path.of(""), PluginDirectories.none(), defaults, Set.of(), Set.of());
         catalog.complete = true;
         given.forEach(provider -> catalog.found.addAll(Services.of(provider, PROGRAM)));
         List<FoundProvider> first = List.copyOf(catalog.found);
@@ -108,7 +108,7 @@ public final class PluginCatalog {
             return new ConfigException(misfit);
         }
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (folders.folders().isEmpty() && cause instanceof LinkageError) {
+            if (folders.directories().isEmpty() && cause instanceof LinkageError) {
                 return PluginFault.of(PROGRAM, cause);
             }
             for (StackTraceElement frame : cause.getStackTrace()) {
@@ -145,12 +145,12 @@ public final class PluginCatalog {
         if (!Files.exists(plugin)) {
             throw new ConfigException("plugin " + plugin + " does not exist");
         }
-        return PluginFolder.at(plugin).load();
+        return PluginLocation.at(plugin).load();
     }
 
     /** Returns true if the named directory in {@code plugins/} is a bundled plugin. */
-    public boolean isShipped(String folder) {
-        return shipped.contains(folder);
+    public boolean isShipped(String dir) {
+        return shipped.contains(dir);
     }
 
     /** Returns the distribution's directory. */
@@ -172,7 +172,7 @@ public final class PluginCatalog {
     }
 
     /** Returns true if any third-party plugin is loaded. */
-    public boolean hasDropped() {
+    public boolean hasThirdPartyPlugins() {
         return folders.plugins().stream().anyMatch(path -> !isOurs(path));
     }
 
@@ -185,7 +185,7 @@ public final class PluginCatalog {
         for (Path path : folders.plugins()) {
             boolean there = isOurs(path) && loaded.contains(path.getFileName().toString());
             if (isOurs(path) == ours && !there) {
-                found.addAll(PluginFolder.at(path).load());
+                found.addAll(PluginLocation.at(path).load());
             }
         }
         requireDistinct();
@@ -246,12 +246,12 @@ public final class PluginCatalog {
 
     /** Loads only the bundled plugin directory with this name, which usually suffices. Loading all plugins is slow. */
     private boolean loadAlone(String name) {
-        Path folder = home.resolve("plugins").resolve(name);
-        if (complete || !shipped.contains(name) || loaded.contains(name) || !Files.isDirectory(folder)) {
+        Path dir = home.resolve("plugins").resolve(name);
+        if (complete || !shipped.contains(name) || loaded.contains(name) || !Files.isDirectory(dir)) {
             return false;
         }
         loaded.add(name);
-        found.addAll(PluginFolder.at(folder).load());
+        found.addAll(PluginLocation.at(dir).load());
         requireDistinct();
         return true;
     }

@@ -23,7 +23,7 @@ final class PluginLayer {
     private PluginLayer() {}
 
     @SuppressWarnings("restricted") // The launcher enables native access for this module.
-    static List<FoundProvider> load(PluginFolder plugin) {
+    static List<FoundProvider> load(PluginLocation plugin) {
         Map<String, ModuleReference> modules = plugin.modules();
         modules.values().forEach(module -> ApiVersion.check(plugin.path(), module.descriptor()));
         Map<String, ModuleReference> explicit = new SyntheticModules(modules.values(), ModuleLayer.boot()).explicit();
@@ -42,18 +42,18 @@ final class PluginLayer {
         return Services.in(layer.layer(), plugin.path());
     }
 
-    private static ModuleLayer.Controller define(PluginFolder plugin, Map<String, ModuleReference> modules) {
+    private static ModuleLayer.Controller define(PluginLocation plugin, Map<String, ModuleReference> modules) {
         try {
             Configuration configuration =
                     ModuleLayer.boot().configuration().resolve(finder(modules), ModuleFinder.of(), modules.keySet());
             return ModuleLayer.defineModulesWithOneLoader(
                     configuration, List.of(ModuleLayer.boot()), ClassLoader.getPlatformClassLoader());
         } catch (FindException | ResolutionException | LayerInstantiationException e) {
-            throw new ConfigException("plugin " + plugin.path() + " cannot be loaded: " + e.getMessage() + cure(e));
+            throw new ConfigException("plugin " + plugin.path() + " cannot be loaded: " + e.getMessage() + remedy(e));
         }
     }
 
-    private static String cure(RuntimeException e) {
+    private static String remedy(RuntimeException e) {
         String message = String.valueOf(e.getMessage());
         if (!(e instanceof FindException) || !message.startsWith("Module ")) {
             return "";

@@ -19,11 +19,11 @@ public final class Tools {
     private Tools() {}
 
     /** Returns the named tool, or empty if the distribution was assembled without it. */
-    public static Optional<ToolProvider> find(Path folder, String name) {
-        if (!Files.isDirectory(folder)) {
+    public static Optional<ToolProvider> find(Path dir, String name) {
+        if (!Files.isDirectory(dir)) {
             return Optional.empty();
         }
-        List<Path> jars = PluginFolder.at(folder).jars();
+        List<Path> jars = PluginLocation.at(dir).jars();
         URL[] urls = jars.stream().map(Tools::url).toArray(URL[]::new);
         // Not closed: the tool loads classes for as long as it runs. Both are garbage collected afterwards.
         ClassLoader loader = new URLClassLoader("tools", urls, ClassLoader.getPlatformClassLoader());

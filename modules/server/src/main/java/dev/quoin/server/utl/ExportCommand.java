@@ -13,7 +13,7 @@ import dev.quoin.cli.print.Progress;
 import dev.quoin.core.backup.EtcdExport;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.data.DataDirectory;
-import dev.quoin.server.data.Folders;
+import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.MemberFile;
 import dev.quoin.server.host.FileDisk;
 import dev.quoin.server.plugin.Kind;
@@ -83,17 +83,17 @@ final class ExportCommand {
         boolean elsewhere = consensus.capabilities().contains(ConsensusCapability.LOG_ELSEWHERE);
         @Nullable Path walDir = given.path("wal-dir");
         Path log = walDir == null ? source.log() : walDir;
-        Folders.create(target.path().resolve("member").resolve("snap"));
-        Folders.create(target.path().resolve("member").resolve("wal"));
+        DurableDirectories.create(target.path().resolve("member").resolve("snap"));
+        DurableDirectories.create(target.path().resolve("member").resolve("wal"));
         Sealing sealing = MemberFlags.sealing(given);
         try (Progress progress = Progress.bytes(with.messages(), "exporting " + dataDir);
                 StorageBackend store = NewMember.open(source, backend, sealing, member.identity());
                 LogReader entries =
-                        elsewhere ? new NothingLogged() : consensus.openLog(new FileDisk(true, sealing), log)) {
+                        elsewhere ? new EmptyLogReader() : consensus.openLog(new FileDisk(true, sealing), log)) {
             entries.damage().ifPresent(damage -> {
                 throw damage;
             });
-            EtcdExport.Owner owner = new EtcdExport.Owner(member.identity(), member.life());
+            EtcdExport.Owner owner = new EtcdExport.Owner(member.identity(), member.directoryId());
             EtcdExport.run(store, entries, owner, target.path(), version + ".0", progress::show);
         }
         target.finish();

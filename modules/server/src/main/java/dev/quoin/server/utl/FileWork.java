@@ -1,7 +1,7 @@
 package dev.quoin.server.utl;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.server.data.Folders;
+import dev.quoin.server.data.DurableDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -25,7 +25,7 @@ interface FileWork {
         try {
             work.run();
         } catch (FileSystemException e) {
-            String why = e.getFile() + ": " + Folders.reason(e);
+            String why = e.getFile() + ": " + DurableDirectories.reason(e);
             throw ExitStyle.refusal(call + " " + why, "cannot access file " + why);
         } catch (IOException e) {
             throw failed(e);
@@ -38,6 +38,6 @@ interface FileWork {
     }
 
     private static ConfigException failed(IOException e) {
-        return new ConfigException(Folders.reason(e));
+        return new ConfigException(DurableDirectories.reason(e));
     }
 }

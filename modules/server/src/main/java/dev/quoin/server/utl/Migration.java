@@ -7,7 +7,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.core.snapshot.StoreCopy;
 import dev.quoin.server.data.DataDirectory;
-import dev.quoin.server.data.Folders;
+import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.MemberFile;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCatalog;
@@ -59,7 +59,7 @@ final class Migration {
                         "copied %d rows from %s (%s, %s) to %s (%s, %s); its log begins with the state at entry %d%n",
                         rows, from, member.backend(), member.consensus(), to, backend, consensus, index);
             }
-            copy.record(new MemberFile(member.identity(), backend, consensus, member.life()));
+            copy.record(new MemberFile(member.identity(), backend, consensus, member.directoryId()));
         }
     }
 
@@ -77,7 +77,7 @@ final class Migration {
                 }
             }
         } catch (IOException e) {
-            throw Folders.cannotAccess("--to-dir", to, e);
+            throw DurableDirectories.cannotAccess("--to-dir", to, e);
         }
     }
 
@@ -91,7 +91,7 @@ final class Migration {
                 StorageBackend fresh = NewMember.open(copy, to, sealing, owner)) {
             return StoreCopy.copy(old, fresh);
         } catch (IOException e) {
-            throw Folders.cannotAccess("the store in", source.store(), e);
+            throw DurableDirectories.cannotAccess("the store in", source.store(), e);
         }
     }
 
@@ -99,11 +99,11 @@ final class Migration {
         try (Stream<Path> files = Files.list(from)) {
             List<Path> all = files.filter(Files::isRegularFile).toList();
             for (Path file : all) {
-                Folders.copyDurably(file, to.resolve(file.getFileName()));
+                DurableDirectories.copyDurably(file, to.resolve(file.getFileName()));
             }
             return all.size();
         } catch (IOException e) {
-            throw Folders.cannotAccess("the log in", from, e);
+            throw DurableDirectories.cannotAccess("the log in", from, e);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.quoin.server.utl;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.server.data.Folders;
+import dev.quoin.server.data.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,18 +35,18 @@ final class NewDirectory implements AutoCloseable {
      * @param flag the flag that named it
      * @throws ConfigException if the directory is not empty
      */
-    static NewDirectory at(String flag, Path folder) {
-        Path target = folder.toAbsolutePath().normalize();
+    static NewDirectory at(String flag, Path dir) {
+        Path target = dir.toAbsolutePath().normalize();
         try {
             Path building = Files.exists(target) ? target.resolve(SUFFIX) : sibling(target);
-            requireEmpty(flag, folder, building);
+            requireEmpty(flag, dir, building);
             NewDirectory fresh = new NewDirectory(target, building);
             fresh.remove();
-            Folders.create(building);
+            DurableDirectories.create(building);
             Runtime.getRuntime().addShutdownHook(fresh.onExit);
             return fresh;
         } catch (IOException e) {
-            throw Folders.cannotAccess(flag, folder, e);
+            throw DurableDirectories.cannotAccess(flag, dir, e);
         }
     }
 
@@ -55,11 +55,11 @@ final class NewDirectory implements AutoCloseable {
      *
      * @throws ConfigException if it is not empty
      */
-    static void check(String flag, Path folder) {
+    static void check(String flag, Path dir) {
         try {
-            requireEmpty(flag, folder, folder.toAbsolutePath().normalize().resolve(SUFFIX));
+            requireEmpty(flag, dir, dir.toAbsolutePath().normalize().resolve(SUFFIX));
         } catch (IOException e) {
-            throw Folders.cannotAccess(flag, folder, e);
+            throw DurableDirectories.cannotAccess(flag, dir, e);
         }
     }
 
@@ -67,19 +67,19 @@ final class NewDirectory implements AutoCloseable {
         return target.resolveSibling("." + target.getFileName() + SUFFIX);
     }
 
-    private static void requireEmpty(String flag, Path folder, Path building) throws IOException {
-        if (!Files.exists(folder)) {
+    private static void requireEmpty(String flag, Path dir, Path building) throws IOException {
+        if (!Files.exists(dir)) {
             return;
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(dir)) {
             boolean empty =
                     files.allMatch(file -> file.toAbsolutePath().normalize().equals(building)
                             || file.getFileName().toString().equals(FILE_SYSTEMS_OWN));
             if (!empty) {
-                String etcds = flag.substring(2) + " \"" + folder + "\" ";
+                String etcds = flag.substring(2) + " \"" + dir + "\" ";
                 throw ExitStyle.refusal(
                         etcds + (flag.equals("--wal-dir") ? "exists" : "not empty or could not be read"),
-                        flag + " " + folder + " is not empty");
+                        flag + " " + dir + " is not empty");
             }
         }
     }
@@ -97,12 +97,12 @@ final class NewDirectory implements AutoCloseable {
                     Files.move(file, target.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
                 }
             }
-            Folders.sync(target);
+            DurableDirectories.sync(target);
         } else {
             Files.move(building, target, StandardCopyOption.ATOMIC_MOVE);
             Path above = target.getParent();
             if (above != null) {
-                Folders.sync(above);
+                DurableDirectories.sync(above);
             }
         }
         finished = true;
@@ -119,7 +119,7 @@ final class NewDirectory implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new ConfigException(
-                    "cannot remove " + building + ", which an interrupted run left: " + Folders.reason(e));
+                    "cannot remove " + building + ", which an interrupted run left: " + DurableDirectories.reason(e));
         }
     }
 

@@ -44,7 +44,7 @@ final class NewLog {
         StorageBackendProvider keeper = plugins.choose(Kind.BACKEND, StorageBackendProvider.class, backend);
         LogSeed seed;
         try (StorageBackend store = NewMember.open(copy, keeper, sealing, member.identity())) {
-            seed = Restored.goOn(store);
+            seed = Restored.emptyLog(store);
         }
         long index = seed.state().index();
         requireNothingBehind(member.consensus(), source.log(), index);

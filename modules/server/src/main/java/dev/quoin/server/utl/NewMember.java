@@ -82,7 +82,7 @@ final class NewMember {
     /** Returns the data directory ID that the peers know for a migrated member, or 0 for a new member. */
     private static long life(StorageBackend store, long member) {
         try (ReadView view = store.openView()) {
-            return ClusterTable.life(view, member);
+            return ClusterTable.directoryId(view, member);
         }
     }
 

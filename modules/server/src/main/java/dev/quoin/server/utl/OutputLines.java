@@ -12,7 +12,7 @@ final class OutputLines implements AutoCloseable {
     private static final int PIECE = 1 << 16;
 
     private final PrintStream out;
-    private final StringBuilder piece = new StringBuilder();
+    private final StringBuilder chunk = new StringBuilder();
 
     OutputLines(PrintStream out) {
         this.out = out;
@@ -26,21 +26,21 @@ final class OutputLines implements AutoCloseable {
      */
     StringBuilder line() {
         endLine();
-        if (piece.length() >= PIECE) {
+        if (chunk.length() >= PIECE) {
             write();
         }
-        return piece;
+        return chunk;
     }
 
     private void endLine() {
-        if (!piece.isEmpty()) {
-            piece.append('\n');
+        if (!chunk.isEmpty()) {
+            chunk.append('\n');
         }
     }
 
     private void write() {
-        byte[] bytes = piece.toString().getBytes(StandardCharsets.UTF_8);
-        piece.setLength(0);
+        byte[] bytes = chunk.toString().getBytes(StandardCharsets.UTF_8);
+        chunk.setLength(0);
         out.write(bytes, 0, bytes.length);
         if (out.checkError()) {
             throw new ConfigException("cannot write to standard output");

@@ -12,7 +12,7 @@ import dev.quoin.core.backup.ChecksumException;
 import dev.quoin.core.backup.EtcdFile;
 import dev.quoin.core.backup.Restored;
 import dev.quoin.core.backup.SnapshotChecksum;
-import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.server.config.InitialCluster;
 import dev.quoin.server.config.Urls;
 import dev.quoin.server.config.UsageException;
@@ -74,7 +74,7 @@ final class RestoreCommand {
         InitialCluster initial =
                 InitialCluster.parse(cluster.isEmpty() ? name + "=http://localhost:2380" : cluster, token);
         initial.checkNew(name, Urls.parse("initial-advertise-peer-urls", given.texts("initial-advertise-peer-urls")));
-        FoundingMembers founders = new FoundingMembers(initial.texts(), token);
+        InitialMembers founders = new InitialMembers(initial.texts(), token);
         Path dataDir = given.path("data-dir");
         Path target = dataDir == null ? Path.of(name + ".quoin") : dataDir;
         NewMember member = new NewMember(with.plugins(), target, given);
@@ -111,7 +111,7 @@ final class RestoreCommand {
         return trailer;
     }
 
-    private LogSeed fill(EtcdFile read, StorageBackend store, FoundingMembers founders, long bumpRevision)
+    private LogSeed fill(EtcdFile read, StorageBackend store, InitialMembers founders, long bumpRevision)
             throws IOException {
         long size = Files.size(file);
         try (Progress progress = Progress.bytes(with.messages(), "restoring " + file)) {

@@ -70,12 +70,12 @@ final class SaveCommand {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
             SealedOutput sealed = keys == null ? null : SealedOutput.begin(target, keys);
             long written = 0;
-            for (ByteBuffer piece = backup.next(); piece != null; piece = backup.next()) {
-                written += piece.remaining();
+            for (ByteBuffer chunk = backup.next(); chunk != null; chunk = backup.next()) {
+                written += chunk.remaining();
                 if (sealed == null) {
-                    writeAll(target, piece);
+                    writeAll(target, chunk);
                 } else {
-                    sealed.write(piece);
+                    sealed.write(chunk);
                 }
                 progress.show(written, backup.size());
             }
@@ -86,9 +86,9 @@ final class SaveCommand {
         }
     }
 
-    private static void writeAll(FileChannel target, ByteBuffer piece) throws IOException {
-        while (piece.hasRemaining()) {
-            target.write(piece);
+    private static void writeAll(FileChannel target, ByteBuffer chunk) throws IOException {
+        while (chunk.hasRemaining()) {
+            target.write(chunk);
         }
     }
 }

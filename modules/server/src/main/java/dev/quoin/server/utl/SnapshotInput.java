@@ -45,7 +45,7 @@ final class SnapshotInput {
 
     /** Rejects a compressed file. If invoked as etcdutl, skips the check so that etcdutl's error is reported later. */
     private static void requireUnpacked(Path file, DiskFile opened) throws IOException {
-        String format = ExitStyle.isEtcds() ? null : Packed.format(opened);
+        String format = ExitStyle.isEtcds() ? null : ArchiveFormat.format(opened);
         if (format != null) {
             throw new ConfigException(file + " is compressed or archived (" + format + "): unpack it first");
         }

@@ -14,20 +14,20 @@ class MachineTest {
     private static final byte[] MACH = {(byte) 0xcf, (byte) 0xfa, (byte) 0xed, (byte) 0xfe, 12, 0, 0, 1};
 
     @TempDir
-    private Path folder;
+    private Path dir;
 
     @Test
     void detectsArchitectureFromElfHeader() throws IOException {
-        assertThat(Machine.of(file(ELF, 62, 0))).contains(Machine.X86_64);
-        assertThat(Machine.of(file(ELF, 183, 0))).contains(Machine.AARCH64);
+        assertThat(CpuArchitecture.of(file(ELF, 62, 0))).contains(CpuArchitecture.X86_64);
+        assertThat(CpuArchitecture.of(file(ELF, 183, 0))).contains(CpuArchitecture.AARCH64);
     }
 
     @Test
     void ignoresUnsupportedPlatforms() throws IOException {
-        assertThat(Machine.of(file(ELF, 243, 0))).isEmpty();
-        assertThat(Machine.of(file(ELF, 62, 1))).isEmpty();
-        assertThat(Machine.of(file(MACH))).isEmpty();
-        assertThat(Machine.of(file(new byte[0]))).isEmpty();
+        assertThat(CpuArchitecture.of(file(ELF, 243, 0))).isEmpty();
+        assertThat(CpuArchitecture.of(file(ELF, 62, 1))).isEmpty();
+        assertThat(CpuArchitecture.of(file(MACH))).isEmpty();
+        assertThat(CpuArchitecture.of(file(new byte[0]))).isEmpty();
     }
 
     private Path file(byte[] head, int... more) throws IOException {
@@ -36,6 +36,6 @@ class MachineTest {
         for (int i = 0; i < more.length; i++) {
             content[head.length + i] = (byte) more[i];
         }
-        return Files.write(folder.resolve("library.so"), content);
+        return Files.write(dir.resolve("library.so"), content);
     }
 }

@@ -26,14 +26,14 @@ class AuditLogTest {
     private final ThreadHost host = new ThreadHost();
 
     @TempDir
-    private Path folder;
+    private Path dir;
 
     @Test
     void recordsUserMethodAndKeys() throws IOException {
-        Path file = folder.resolve("audit.log");
+        Path file = dir.resolve("audit.log");
         try (AuditLog log = AuditLog.open(host, options(file.toString(), "{}"))) {
-            log.heard(put(ByteString.copyFromUtf8("a \"b\"")));
-            log.heard(PolicyFileTest.record(
+            log.onAudit(put(ByteString.copyFromUtf8("a \"b\"")));
+            log.onAudit(PolicyFileTest.record(
                     "alice",
                     "KV/Range",
                     EtcdMethods.KV_RANGE,
@@ -53,32 +53,32 @@ class AuditLogTest {
 
     @Test
     void rotatesFullFile() throws IOException {
-        Path file = folder.resolve("audit.log");
+        Path file = dir.resolve("audit.log");
         ByteString key = ByteString.copyFromUtf8("k".repeat(2000));
         for (int i = 0; i < 3; i++) {
             // Each round exceeds the file size limit of 1 MB.
             try (AuditLog log = AuditLog.open(host, options(file.toString(), "{\"maxsize\": 1}"))) {
                 for (int j = 0; j < 600; j++) {
-                    log.heard(put(key));
+                    log.onAudit(put(key));
                 }
             }
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(dir)) {
             long lines = 0;
             for (Path one : files.toList()) {
                 lines += Files.readAllLines(one).size();
             }
             assertThat(lines).isEqualTo(1800);
         }
-        assertThat(folder.toFile().list()).hasSizeBetween(3, 4);
+        assertThat(dir.toFile().list()).hasSizeBetween(3, 4);
     }
 
     @Test
     void countsRecordsDroppedByFailedWrites() {
         SimHost sim = SimHost.alone(1);
         try (AuditLog log = AuditLog.open(sim, options("/dev/full", "{}"))) {
-            log.heard(put(ByteString.copyFromUtf8("a")));
-            log.heard(put(ByteString.copyFromUtf8("b")));
+            log.onAudit(put(ByteString.copyFromUtf8("a")));
+            log.onAudit(put(ByteString.copyFromUtf8("b")));
         }
         assertThat(sim.meters().value("quoin_audit_dropped_total")).isEqualTo(2);
         assertThat(sim.meters().value("quoin_audit_records_total")).isZero();

@@ -36,7 +36,7 @@ class PolicyFileTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path dir;
 
     @ParameterizedTest
     @CsvSource({
@@ -113,7 +113,7 @@ class PolicyFileTest {
                 "rules:\\n- users: [a\\n- b; line 3: "
             })
     void anErrorNamesFileAndLine(String text, String why) throws IOException {
-        Path file = Files.writeString(folder.resolve("policy.yaml"), text.replace("\\n", "\n"));
+        Path file = Files.writeString(dir.resolve("policy.yaml"), text.replace("\\n", "\n"));
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> PolicyFile.read(file))
                 .withMessageContaining("--audit-policy: " + file + " " + why);
@@ -121,7 +121,7 @@ class PolicyFileTest {
 
     private Policy policy(String text) {
         try {
-            return PolicyFile.read(Files.writeString(folder.resolve("policy.yaml"), text));
+            return PolicyFile.read(Files.writeString(dir.resolve("policy.yaml"), text));
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

@@ -13,7 +13,7 @@ final class NoAuthConformanceTest extends AuthProviderConformance {
     }
 
     @Override
-    public Map<String, String> configuration(Path folder) {
+    public Map<String, String> configuration(Path dir) {
         return Map.of();
     }
 }

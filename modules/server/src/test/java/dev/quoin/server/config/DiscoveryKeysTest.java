@@ -50,8 +50,8 @@ class DiscoveryKeysTest {
     }
 
     @Test
-    void parsesDiscoverySectionOfFile(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("etcd.yml"), """
+    void parsesDiscoverySectionOfFile(@TempDir Path dir) throws IOException {
+        Path file = Files.writeString(dir.resolve("etcd.yml"), """
                 discovery-fallback: 'proxy'
                 discovery-config:
                   token: token

@@ -61,7 +61,7 @@ class EtcdFlagsTest {
     /** Returns the table row for a rejected or ignored flag, otherwise an empty string. */
     private static String row(String name) {
         EtcdFlag missing = EtcdFlags.find(name);
-        String idle = WithoutEffect.reason(name);
+        String idle = IgnoredFlags.reason(name);
         if (idle == null && (missing == null || missing.plugin() != null)) {
             return "";
         }

@@ -24,7 +24,7 @@ class LauncherTest {
     private static final long MEBI = 1 << 20;
 
     @TempDir
-    private Path folder;
+    private Path dir;
 
     @BeforeEach
     void writeDefaults() throws IOException {
@@ -32,7 +32,7 @@ class LauncherTest {
     }
 
     private void write(String name, String text) throws IOException {
-        Path file = folder.resolve(name);
+        Path file = dir.resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
     }
@@ -45,7 +45,7 @@ class LauncherTest {
         command.addAll(List.of(arguments));
         ProcessBuilder shell = new ProcessBuilder(command).redirectErrorStream(true);
         shell.environment().clear();
-        shell.environment().putAll(Map.of("home", folder.toString(), "system", folder.toString()));
+        shell.environment().putAll(Map.of("home", dir.toString(), "system", dir.toString()));
         shell.environment().put("launcher", PARTS.toString());
         shell.environment().putAll(variables);
         Process process = shell.start();
@@ -91,7 +91,7 @@ class LauncherTest {
             })
     void scriptAndNodeParseFileIdentically(String text) throws Exception {
         write("quoin.yaml", text);
-        String flag = "--config-file=" + folder.resolve("quoin.yaml");
+        String flag = "--config-file=" + dir.resolve("quoin.yaml");
         Settings settings = Settings.read(List.of(flag), Map.of(), NodeKeys.spec(), List.of());
         Chosen plugins = NodeOptions.of(settings.node()).plugins();
         List<String> chosen = new ArrayList<>(List.of(plugins.backend(), plugins.consensus()));
@@ -170,7 +170,7 @@ class LauncherTest {
         write("plugins/raft/raft.jar", "");
         write("lib/aot/raft.aot", "");
         write("jdk/release", "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"" + version + "\"\n");
-        Map<String, String> variables = Map.of("java", folder + "/jdk/bin/java", "command", "");
+        Map<String, String> variables = Map.of("java", dir + "/jdk/bin/java", "command", "");
         String java = run("choose memory jars module-path java-options", "\"$*\"", variables);
         assertThat(java).contains("-XX:AOTCache=");
         assertThat(java.contains("Tier0ProfileDelayFactor")).isEqualTo(given);
@@ -188,7 +188,7 @@ class LauncherTest {
         write("plugins/lmdb/lmdb.jar", "");
         String printed =
                 run("choose jars module-path", "\"$path ${LC_ALL-none}\"", Map.of(variable, "C.UTF-8", "command", ""));
-        assertThat(printed.replace("/proc/self/fd/9/", "").replace(folder + "/", ""))
+        assertThat(printed.replace("/proc/self/fd/9/", "").replace(dir + "/", ""))
                 .isEqualTo("lib/Z.jar:lib/a-c.jar:lib/ab.jar:plugins/raft/raft.jar "
                         + (variable.equals("LC_ALL") ? "C.UTF-8" : "none"));
     }

@@ -34,7 +34,7 @@ class SettingsTest {
                     .build());
 
     @TempDir
-    private Path folder;
+    private Path dir;
 
     @Test
     void mapsExperimentalFlagsToCurrentNames() {
@@ -192,7 +192,7 @@ class SettingsTest {
     void handlesByteOrderMarkLineEndingsAndEncoding() throws IOException {
         assertThat(read(file("\uFEFFname: m1\r\nmax-txn-ops: 64\r\n")).node().text("name"))
                 .isEqualTo("m1");
-        Path latin = Files.write(folder.resolve("latin.yaml"), "name: m1\n# für\n".getBytes(ISO_8859_1));
+        Path latin = Files.write(dir.resolve("latin.yaml"), "name: m1\n# für\n".getBytes(ISO_8859_1));
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> read(List.of("--config-file=" + latin)))
                 .withMessage("read " + latin + ": line 2 is not in UTF-8: save the file in that encoding");
@@ -306,8 +306,8 @@ class SettingsTest {
                 "client-transport-security: {cert-file: x}",
                 "flag --cert-file (given as client-transport-security.cert-file in ");
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> read(List.of("--config-file=" + folder.resolve("none")), Map.of()))
-                .withMessage("open " + folder.resolve("none") + ": no such file or directory");
+                .isThrownBy(() -> read(List.of("--config-file=" + dir.resolve("none")), Map.of()))
+                .withMessage("open " + dir.resolve("none") + ": no such file or directory");
     }
 
     @Test
@@ -355,7 +355,7 @@ class SettingsTest {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> read(arguments))
                 .withMessageContaining(message)
-                .withMessageContaining(folder.toString())
+                .withMessageContaining(dir.toString())
                 .satisfies(e -> assertThat(e.getMessage()).doesNotContain("\n"));
     }
 
@@ -364,7 +364,7 @@ class SettingsTest {
     }
 
     private Path write(String content) throws IOException {
-        return Files.writeString(folder.resolve("quoin.yaml"), content);
+        return Files.writeString(dir.resolve("quoin.yaml"), content);
     }
 
     private static Settings read(List<String> arguments) {

@@ -18,11 +18,11 @@ class DataDirectoryTest {
     private static final MemberFile MEMBER = new MemberFile(new MemberIdentity(1, 2), "rocksdb", "raft", 3);
 
     @TempDir
-    private Path folder;
+    private Path dir;
 
     @Test
     void newDirectoryIsAccessibleOnlyToOwner() throws IOException {
-        Path path = folder.resolve("a/b");
+        Path path = dir.resolve("a/b");
         try (DataDirectory directory = DataDirectory.open(path)) {
             assertThat(directory.identity()).isEmpty();
             assertThat(Files.getPosixFilePermissions(path)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
@@ -107,12 +107,12 @@ class DataDirectoryTest {
 
     @Test
     void rejectsEtcdWalDirectory() throws IOException {
-        Guard.place(folder);
-        Guard.requireNotEtcds("--wal-dir", folder);
-        Files.createFile(folder.resolve("0000000000000000-0000000000000000.wal"));
+        EtcdGuardFile.place(dir);
+        EtcdGuardFile.requireNotEtcds("--wal-dir", dir);
+        Files.createFile(dir.resolve("0000000000000000-0000000000000000.wal"));
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> Guard.requireNotEtcds("--wal-dir", folder))
-                .withMessageStartingWith("--wal-dir " + folder + " belongs to etcd (it has 0000000000000000-")
+                .isThrownBy(() -> EtcdGuardFile.requireNotEtcds("--wal-dir", dir))
+                .withMessageStartingWith("--wal-dir " + dir + " belongs to etcd (it has 0000000000000000-")
                 .withMessageContaining("quoinutl import --from-etcd");
     }
 
@@ -121,8 +121,8 @@ class DataDirectoryTest {
         create();
         Path log = path().resolve("member/wal");
         try (DataDirectory directory = DataDirectory.open(path())) {
-            Guard.place(directory.log());
-            Guard.place(directory.log());
+            EtcdGuardFile.place(directory.log());
+            EtcdGuardFile.place(directory.log());
         }
         assertThat(log.resolve("quoin.wal")).exists();
         assertThat(DataDirectory.isInUse(path(), log)).isFalse();
@@ -164,7 +164,7 @@ class DataDirectoryTest {
     }
 
     private Path path() {
-        return folder.resolve("data");
+        return dir.resolve("data");
     }
 
     private void create() {

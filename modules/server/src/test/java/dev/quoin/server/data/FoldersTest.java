@@ -29,12 +29,12 @@ class FoldersTest {
                     Path own = shared.resolve("member" + member);
                     made.add(threads.submit(() -> {
                         start.await();
-                        return Folders.create(own);
+                        return DurableDirectories.create(own);
                     }));
                 }
                 start.countDown();
-                for (Future<Path> folder : made) {
-                    assertThat(folder.get()).isDirectory();
+                for (Future<Path> dir : made) {
+                    assertThat(dir.get()).isDirectory();
                 }
             }
         }

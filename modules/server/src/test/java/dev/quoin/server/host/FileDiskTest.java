@@ -19,11 +19,11 @@ class FileDiskTest {
     private final Disk disk = new FileDisk();
 
     @TempDir
-    private Path folder;
+    private Path dir;
 
     @Test
     void readsBackWhatWasWrittenAndStopsAtTheEnd() throws IOException {
-        try (DiskFile file = disk.open(folder.resolve("f"))) {
+        try (DiskFile file = disk.open(dir.resolve("f"))) {
             file.write(ByteBuffer.wrap("hello".getBytes(US_ASCII)), 3);
             file.sync();
             ByteBuffer target = ByteBuffer.allocate(16);
@@ -35,7 +35,7 @@ class FileDiskTest {
 
     @Test
     void extendsWithZerosAndTruncates() throws IOException {
-        try (DiskFile file = disk.open(folder.resolve("f"))) {
+        try (DiskFile file = disk.open(dir.resolve("f"))) {
             file.write(ByteBuffer.wrap("abc".getBytes(US_ASCII)), 0);
             file.setSize(1_000_003);
             assertThat(file.size()).isEqualTo(1_000_003);
@@ -50,7 +50,7 @@ class FileDiskTest {
 
     @Test
     void namesFollowTheContract() throws IOException {
-        Path sub = folder.resolve("x/y");
+        Path sub = dir.resolve("x/y");
         assertThat(disk.list(sub)).isEmpty();
         disk.createDirectories(sub);
         disk.open(sub.resolve("b")).close();
@@ -67,17 +67,17 @@ class FileDiskTest {
     /** Syncing a closed file fails, which shows whether a sync was attempted. */
     @Test
     void syncsOnlyIfDurable() throws IOException {
-        DiskFile durable = disk.open(folder.resolve("f"));
+        DiskFile durable = disk.open(dir.resolve("f"));
         durable.close();
         assertThatThrownBy(durable::sync).isInstanceOf(ClosedChannelException.class);
-        DiskFile hasty = new FileDisk(false, dev.quoin.api.host.Sealing.NONE).open(folder.resolve("f"));
+        DiskFile hasty = new FileDisk(false, dev.quoin.api.host.Sealing.NONE).open(dir.resolve("f"));
         hasty.close();
         assertThatCode(hasty::sync).doesNotThrowAnyException();
     }
 
     @Test
     void readingNeedsAnExistingFile() {
-        assertThatThrownBy(() -> disk.openForRead(folder.resolve("missing"))).isInstanceOf(NoSuchFileException.class);
-        assertThat(disk.exists(folder.resolve("missing"))).isFalse();
+        assertThatThrownBy(() -> disk.openForRead(dir.resolve("missing"))).isInstanceOf(NoSuchFileException.class);
+        assertThat(disk.exists(dir.resolve("missing"))).isFalse();
     }
 }

@@ -26,7 +26,7 @@ class RaftOnThreadsTest {
     private static final int COMMANDS = 5_000;
 
     @TempDir
-    private Path folder;
+    private Path dir;
 
     @Test
     void appliesConcurrentCommandsOnceInOrderAndRecoversThem() throws Exception {
@@ -63,7 +63,7 @@ class RaftOnThreadsTest {
                 provider.configSpec().read(Map.of()),
                 new ConsensusContext(
                         new ThreadHost(),
-                        folder,
+                        dir,
                         new MemberIdentity(1, 1),
                         new Bootstrap(List.of(self)),
                         machine,

@@ -24,7 +24,7 @@ class LoggingTest {
     private static final Logger LOG = LoggerFactory.getLogger("dev.quoin.part.Speaker");
 
     @TempDir
-    private Path folder;
+    private Path dir;
 
     @AfterEach
     void quiet() {
@@ -114,8 +114,8 @@ class LoggingTest {
                 .isThrownBy(() -> start(Map.of("log-outputs", "default,stdout")))
                 .withMessage("multi logoutput for \"default\" is not supported yet");
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> start(Map.of("log-outputs", folder.resolve("no/such") + ",stderr")))
-                .withMessageContaining("--log-outputs: cannot write to " + folder.resolve("no/such"));
+                .isThrownBy(() -> start(Map.of("log-outputs", dir.resolve("no/such") + ",stderr")))
+                .withMessageContaining("--log-outputs: cannot write to " + dir.resolve("no/such"));
     }
 
     @Test
@@ -129,7 +129,7 @@ class LoggingTest {
         for (int i = 0; i < 35; i++) {
             LOG.info(text);
         }
-        assertThat(Files.size(folder.resolve("log"))).isLessThan(2 << 20);
+        assertThat(Files.size(dir.resolve("log"))).isLessThan(2 << 20);
         // They are compressed, and the older ones removed, in the background.
         while (!formerFiles().matches("log-[-0-9T]+\\.[0-9]{3}\\.gz")) {
             Thread.onSpinWait();
@@ -137,7 +137,7 @@ class LoggingTest {
     }
 
     private String formerFiles() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(dir)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> !name.equals("log"))
                     .sorted()
@@ -158,13 +158,13 @@ class LoggingTest {
 
     private void start(Map<String, String> texts) {
         Map<String, String> all = new java.util.HashMap<>(
-                Map.of("log-outputs", folder.resolve("log").toString()));
+                Map.of("log-outputs", dir.resolve("log").toString()));
         all.putAll(texts);
         Logging.start(NodeKeys.spec().read(all));
     }
 
     private List<String> lines() throws IOException {
-        return Files.readAllLines(folder.resolve("log"));
+        return Files.readAllLines(dir.resolve("log"));
     }
 
     @SuppressWarnings("unchecked")

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that a directory is created atomically. */
 class NewDirectoryTest {
     @TempDir
-    Path folder;
+    Path dir;
 
     private static List<String> names(Path of) throws IOException {
         try (Stream<Path> files = Files.list(of)) {
@@ -25,28 +25,28 @@ class NewDirectoryTest {
 
     @Test
     void appearsOnlyAfterFinish() throws IOException {
-        Path target = folder.resolve("data");
+        Path target = dir.resolve("data");
         try (NewDirectory fresh = NewDirectory.at("--data-dir", target)) {
             Files.writeString(fresh.path().resolve("file"), "content");
             assertThat(target).doesNotExist();
             fresh.finish();
         }
         assertThat(target.resolve("file")).hasContent("content");
-        assertThat(names(folder)).containsExactly("data");
+        assertThat(names(dir)).containsExactly("data");
     }
 
     @Test
     void leavesNothingAfterFailure() throws IOException {
-        try (NewDirectory fresh = NewDirectory.at("--data-dir", folder.resolve("data"))) {
+        try (NewDirectory fresh = NewDirectory.at("--data-dir", dir.resolve("data"))) {
             Files.writeString(fresh.path().resolve("file"), "content");
         }
-        assertThat(names(folder)).isEmpty();
+        assertThat(names(dir)).isEmpty();
     }
 
     /** The directory may be a mount point. */
     @Test
     void anEmptyFolderIsFilled() throws IOException {
-        Path target = Files.createDirectories(folder.resolve("data").resolve("lost+found"))
+        Path target = Files.createDirectories(dir.resolve("data").resolve("lost+found"))
                 .getParent();
         try (NewDirectory fresh = NewDirectory.at("--data-dir", target)) {
             Files.writeString(fresh.path().resolve("file"), "content");
@@ -60,12 +60,12 @@ class NewDirectoryTest {
 
     @Test
     void removesLeftoversOfInterruptedRun() throws IOException {
-        Path left = Files.createDirectory(folder.resolve(".data.unfinished"));
+        Path left = Files.createDirectory(dir.resolve(".data.unfinished"));
         Files.writeString(left.resolve("half"), "");
-        try (NewDirectory fresh = NewDirectory.at("--data-dir", folder.resolve("data"))) {
+        try (NewDirectory fresh = NewDirectory.at("--data-dir", dir.resolve("data"))) {
             assertThat(names(fresh.path())).isEmpty();
             fresh.finish();
         }
-        assertThat(names(folder)).containsExactly("data");
+        assertThat(names(dir)).containsExactly("data");
     }
 }

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A simulated client. It runs one operation at a time, with pauses, and stays with one member for a while. */
 abstract class Client {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     final World world;
     final String name;
     final RandomGenerator random;
-    private @Nullable ClusterMember favourite;
+    private @Nullable ClusterMember preferredMember;
     private boolean stopped;
 
     Client(World world, String name) {
@@ -24,11 +24,11 @@ abstract class Client {
         this.random = world.simulation.random(name);
     }
 
-    /** Starts the next operation, which must call {@link #rest} when it finishes. */
+    /** Starts the next operation, which must call {@link #scheduleNext} when it finishes. */
     abstract void next();
 
     void start() {
-        rest();
+        scheduleNext();
     }
 
     /** Stops the client from starting further operations. */
@@ -40,13 +40,13 @@ abstract class Client {
         return stopped;
     }
 
-    long mostPauseMillis() {
+    long maxPauseMillis() {
         return 40;
     }
 
-    final void rest() {
+    final void scheduleNext() {
         long idle = Math.max(0, world.clientsIdleUntil - world.simulation.now());
-        long pause = random.nextLong(1_000_000, mostPauseMillis() * 1_000_000);
+        long pause = random.nextLong(1_000_000, maxPauseMillis() * 1_000_000);
         world.simulation.after(Duration.ofNanos(idle + pause), () -> {
             if (!stopped) {
                 next();
@@ -56,42 +56,42 @@ abstract class Client {
 
     /** Chooses the member for the next request, usually the previous one. */
     final @Nullable ClusterMember member() {
-        ClusterMember before = favourite;
+        ClusterMember before = preferredMember;
         if (before == null || !before.isReady() || random.nextInt(8) == 0) {
-            favourite = world.anyReady(random);
+            preferredMember = world.anyReady(random);
         }
-        return favourite;
+        return preferredMember;
     }
 
     final void forgetMember() {
-        favourite = null;
+        preferredMember = null;
     }
 
     /**
      * Sends a request and continues after the response or a timeout. A late response is still passed to the callback.
      */
-    final void ask(ClusterMember member, EtcdMethods method, Message request, Consumer<Reply> answer) {
+    final void send(ClusterMember member, EtcdMethods method, Message request, Consumer<Reply> onReply) {
         world.trace.add(name, () -> "to " + member.name() + ": " + method + " " + Checks.oneLine(request));
-        boolean[] over = new boolean[1];
+        boolean[] finished = new boolean[1];
         member.call(method, request, reply -> {
             world.trace.add(
                     name, () -> "from " + member.name() + ": " + method + " " + reply.code() + " " + reply.text());
             world.checks.require(
                     reply.code() != StatusCode.INTERNAL && reply.code() != StatusCode.UNKNOWN,
                     () -> member.name() + " answered " + method + " with " + reply.code() + " " + reply.text());
-            answer.accept(reply);
-            proceed(over, !reply.isOk());
+            onReply.accept(reply);
+            proceed(finished, !reply.isOk());
         });
-        world.simulation.after(PATIENCE, () -> proceed(over, true));
+        world.simulation.after(TIMEOUT, () -> proceed(finished, true));
     }
 
-    private void proceed(boolean[] over, boolean elsewhere) {
-        if (!over[0]) {
-            over[0] = true;
-            if (elsewhere) {
+    private void proceed(boolean[] finished, boolean switchMember) {
+        if (!finished[0]) {
+            finished[0] = true;
+            if (switchMember) {
                 forgetMember();
             }
-            rest();
+            scheduleNext();
         }
     }
 }

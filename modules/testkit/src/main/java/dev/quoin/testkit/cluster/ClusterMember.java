@@ -121,21 +121,21 @@ final class ClusterMember {
         RunningMember member = running();
         member.close();
         site.host().kill();
-        gone();
+        onProcessExit();
     }
 
     /** Kills the process. As the storage contract allows, writes that are not yet durable may be lost. */
     void kill() {
         site.host().kill();
         site.medium().crash(random);
-        gone();
+        onProcessExit();
     }
 
     /** Simulates a power loss. */
     void crash() {
         site.host().crash();
         site.medium().crash(random);
-        gone();
+        onProcessExit();
     }
 
     /** Shuts the machine down permanently, after the member has left the cluster. */
@@ -156,7 +156,7 @@ final class ClusterMember {
         site.host().resume();
     }
 
-    private void gone() {
+    private void onProcessExit() {
         paused = false;
         site.network().disconnect(id());
         MemberProcess ended = process;
@@ -177,7 +177,7 @@ final class ClusterMember {
     }
 
     /** Records that a client saw a revision in a response from the given process. */
-    void saw(Object of, long revision) {
+    void recordRevision(Object of, long revision) {
         MemberProcess now = process;
         if (now != null && now == of) {
             now.seenRevision = Math.max(now.seenRevision, revision);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * all watches are complete and all leases have ended. The same seed produces the same run.
  */
 public final class ClusterRun {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int KEY_CLIENTS = 5;
     private static final int LEASE_CLIENTS = 2;
     private static final int LONG_LEASE_CLIENTS = 12;
@@ -43,7 +43,7 @@ public final class ClusterRun {
         this.seed = seed;
         this.world = new World(seed, factory, traceLines);
         this.random = world.simulation.random("run");
-        this.roster = found();
+        this.roster = bootstrap();
         this.nemesis = new Nemesis(world, roster);
     }
 
@@ -56,7 +56,7 @@ public final class ClusterRun {
         ClusterRun run = new ClusterRun(seed, factory, traceLines);
         @Nullable String violation = null;
         try {
-            run.all();
+            run.runAllPhases();
         } catch (AssertionError | RuntimeException e) {
             violation = describe(e);
         }
@@ -71,7 +71,7 @@ public final class ClusterRun {
 
     private SeedResult result(@Nullable String violation) {
         Checks checks = world.checks;
-        SeedResult.Figures figures = new SeedResult.Figures(
+        SeedResult.Figures stats = new SeedResult.Figures(
                 checks.ledger.lastIndex(),
                 checks.operations.answered(),
                 watchers.stream()
@@ -86,10 +86,10 @@ public final class ClusterRun {
                 checks.leases.expired(),
                 nemesis.count(),
                 world.simulation.now() / 1_000_000);
-        return new SeedResult(seed, violation, world.simulation.fingerprint(), world.trace.lines(), figures);
+        return new SeedResult(seed, violation, world.simulation.fingerprint(), world.trace.lines(), stats);
     }
 
-    private Roster found() {
+    private Roster bootstrap() {
         int size = switch (world.scenario) {
             case SOLE_VOTER -> 1;
             case SLOW_LINKS -> random.nextBoolean() ? 5 : 3;
@@ -111,10 +111,10 @@ public final class ClusterRun {
         return new Roster(world, clusterId);
     }
 
-    private void all() {
+    private void runAllPhases() {
         world.members.forEach(roster::start);
         if (world.scenario == Scenario.SLOW_LINKS) {
-            world.simulation.runUntil("all members are ready", this::isServing, PATIENCE);
+            world.simulation.runUntil("all members are ready", this::isServing, TIMEOUT);
             // A follower's read takes about a second: two round trips with five members, and one with three.
             world.network.setLatency(Duration.ofMillis(random.nextInt(200, 300) * (founders == 5 ? 1L : 2L)));
         }
@@ -145,7 +145,7 @@ public final class ClusterRun {
 
     /** Pauses all members and clients for the checkpoint interval. Unlike idle time with heartbeats, this is free. */
     private void skipToCheckpoint() {
-        world.simulation.runUntil("all members are ready", this::isServing, PATIENCE);
+        world.simulation.runUntil("all members are ready", this::isServing, TIMEOUT);
         world.simulation.runFor(Duration.ofSeconds(1));
         world.fault("pauses all members until leases are checkpointed");
         world.clientsIdleUntil = world.simulation.now() + LongLeaseClient.CHECKPOINT_INTERVAL.toNanos();
@@ -168,7 +168,7 @@ public final class ClusterRun {
     }
 
     private void serveWithFaultyMember() {
-        world.simulation.runUntil("all members are ready", this::isServing, PATIENCE);
+        world.simulation.runUntil("all members are ready", this::isServing, TIMEOUT);
         ClusterMember any = world.members.get(random.nextInt(founders));
         ClusterMember faulty = random.nextInt(4) == 0 ? any : world.leaderOr(any);
         List<PermanentFault> faults = List.of(PermanentFault.values());
@@ -184,16 +184,16 @@ public final class ClusterRun {
         users.forEach(Client::stop);
         longLeases.forEach(LongLeaseClient::release);
         watchers.forEach(WatchClient::settle);
-        world.simulation.runUntil("all members agree", this::agree, PATIENCE);
+        world.simulation.runUntil("all members agree", this::agree, TIMEOUT);
         world.simulation.runUntil(
                 "all leases have ended",
                 () -> world.checks.ledger.store().leases().isEmpty(),
-                PATIENCE);
-        world.simulation.runUntil("all members agree", this::agree, PATIENCE);
+                TIMEOUT);
+        world.simulation.runUntil("all members agree", this::agree, TIMEOUT);
         world.simulation.runUntil(
                 "all watches are complete",
                 () -> watchers.stream().allMatch(watcher -> watcher.history().isComplete()),
-                PATIENCE);
+                TIMEOUT);
         compare();
     }
 
@@ -247,7 +247,7 @@ public final class ClusterRun {
                 .build();
         for (ClusterMember member : roster.members()) {
             long began = world.checks.operations.begin();
-            RangeResponse here = answer(
+            RangeResponse here = callAndAwait(
                             member,
                             EtcdMethods.KV_RANGE,
                             everything.toBuilder().setSerializable(true).build())
@@ -268,16 +268,16 @@ public final class ClusterRun {
     /** Runs the checks that apply only to voters. As in etcd, a learner serves only serializable reads. */
     private void compareAsVoter(ClusterMember member, long began, RangeRequest everything) {
         RangeResponse response =
-                answer(member, EtcdMethods.KV_RANGE, everything).as(RangeResponse.parser());
+                callAndAwait(member, EtcdMethods.KV_RANGE, everything).as(RangeResponse.parser());
         world.checks.operations.range(began, everything, response);
-        Reply hash = answer(member, EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance());
+        Reply hash = callAndAwait(member, EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance());
         world.checks.states.hash(member.name(), hash.as(HashKVResponse.parser()));
     }
 
-    private Reply answer(ClusterMember member, EtcdMethods method, Message request) {
+    private Reply callAndAwait(ClusterMember member, EtcdMethods method, Message request) {
         Reply[] replies = new Reply[1];
         member.call(method, request, reply -> replies[0] = reply);
-        world.simulation.runUntil(method + " on " + member.name() + " is answered", () -> replies[0] != null, PATIENCE);
+        world.simulation.runUntil(method + " on " + member.name() + " is answered", () -> replies[0] != null, TIMEOUT);
         if (!replies[0].isOk()) {
             throw new AssertionError(method + " on " + member.name() + ": " + replies[0].text());
         }

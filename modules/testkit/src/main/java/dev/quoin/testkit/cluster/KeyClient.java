@@ -46,7 +46,7 @@ final class KeyClient extends Client {
     void next() {
         ClusterMember member = member();
         if (member == null) {
-            rest();
+            scheduleNext();
             return;
         }
         int dice = random.nextInt(100);
@@ -85,11 +85,11 @@ final class KeyClient extends Client {
                 .build();
         long began = operations.begin();
         Object process = member.processKey();
-        ask(member, EtcdMethods.KV_PUT, request, reply -> {
+        send(member, EtcdMethods.KV_PUT, request, reply -> {
             if (reply.isOk()) {
                 PutResponse response = reply.as(PutResponse.parser());
                 operations.put(began, request, response);
-                saw(member, process, response.getHeader().getRevision());
+                recordRevision(member, process, response.getHeader().getRevision());
                 seen.put(request.getKey().toStringUtf8(), response.getHeader().getRevision());
             }
         });
@@ -104,11 +104,11 @@ final class KeyClient extends Client {
                 .build();
         long began = operations.begin();
         Object process = member.processKey();
-        ask(member, EtcdMethods.KV_DELETE_RANGE, request, reply -> {
+        send(member, EtcdMethods.KV_DELETE_RANGE, request, reply -> {
             if (reply.isOk()) {
                 DeleteRangeResponse response = reply.as(DeleteRangeResponse.parser());
                 operations.delete(began, request, response);
-                saw(member, process, response.getHeader().getRevision());
+                recordRevision(member, process, response.getHeader().getRevision());
             }
         });
     }
@@ -157,17 +157,17 @@ final class KeyClient extends Client {
         TxnRequest request = txn.build();
         long began = operations.begin();
         Object process = member.processKey();
-        ask(member, EtcdMethods.KV_TXN, request, reply -> {
+        send(member, EtcdMethods.KV_TXN, request, reply -> {
             if (reply.isOk()) {
                 TxnResponse response = reply.as(TxnResponse.parser());
                 operations.txn(began, request, response);
-                saw(member, process, response.getHeader().getRevision());
-                note(key, response);
+                recordRevision(member, process, response.getHeader().getRevision());
+                recordModRevision(key, response);
             }
         });
     }
 
-    private void note(ByteString key, TxnResponse response) {
+    private void recordModRevision(ByteString key, TxnResponse response) {
         long revision = response.getSucceeded()
                 ? response.getHeader().getRevision()
                 : response.getResponses(0).getResponseRange().getKvsList().stream()
@@ -189,18 +189,18 @@ final class KeyClient extends Client {
                 .build();
         long began = request.getSerializable() ? member.seenRevision() : operations.begin();
         Object process = member.processKey();
-        ask(member, EtcdMethods.KV_RANGE, request, reply -> {
+        send(member, EtcdMethods.KV_RANGE, request, reply -> {
             if (reply.isOk()) {
                 RangeResponse response = reply.as(RangeResponse.parser());
                 operations.range(began, request, response);
-                saw(member, process, response.getHeader().getRevision());
+                recordRevision(member, process, response.getHeader().getRevision());
             }
         });
     }
 
-    private static void saw(ClusterMember member, @Nullable Object process, long revision) {
+    private static void recordRevision(ClusterMember member, @Nullable Object process, long revision) {
         if (process != null) {
-            member.saw(process, revision);
+            member.recordRevision(process, revision);
         }
     }
 
@@ -210,7 +210,7 @@ final class KeyClient extends Client {
                 .setRevision(Math.max(1, current - random.nextInt(60)))
                 .setPhysical(random.nextInt(4) == 0)
                 .build();
-        ask(member, EtcdMethods.KV_COMPACT, request, reply -> {});
+        send(member, EtcdMethods.KV_COMPACT, request, reply -> {});
     }
 
     /** Requests a hash, usually at a revision that other clients also request. */
@@ -219,7 +219,7 @@ final class KeyClient extends Client {
         HashKVRequest request = HashKVRequest.newBuilder()
                 .setRevision(random.nextInt(4) == 0 ? 0 : Math.max(1, current - current % HASH_EVERY))
                 .build();
-        ask(member, EtcdMethods.MAINTENANCE_HASH_KV, request, reply -> {
+        send(member, EtcdMethods.MAINTENANCE_HASH_KV, request, reply -> {
             if (reply.isOk()) {
                 world.checks.states.hash(member.name(), reply.as(HashKVResponse.parser()));
             }

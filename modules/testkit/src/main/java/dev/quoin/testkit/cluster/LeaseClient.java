@@ -17,9 +17,9 @@ import java.time.Duration;
  * lets it expire.
  */
 class LeaseClient extends Client {
-    private static final int MOST_SECONDS = 3;
+    private static final int MAX_TTL_SECONDS = 3;
     private static final int KEYS = 6;
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final LeaseHistory history;
     private final int number;
@@ -34,7 +34,7 @@ class LeaseClient extends Client {
     }
 
     @Override
-    long mostPauseMillis() {
+    long maxPauseMillis() {
         return 500;
     }
 
@@ -42,35 +42,35 @@ class LeaseClient extends Client {
     void next() {
         ClusterMember member = member();
         if (member == null) {
-            rest();
+            scheduleNext();
         } else if (lease == 0 || history.endOf(lease) != null) {
             grant(member);
         } else {
             switch (random.nextInt(10)) {
                 case 0 -> revoke(member);
-                case 1 -> letGo();
+                case 1 -> abandonLease();
                 case 2, 3, 4 -> put(member);
                 default -> renew(member, lease);
             }
         }
     }
 
-    private void letGo() {
+    private void abandonLease() {
         lease = 0;
-        rest();
+        scheduleNext();
     }
 
     private void grant(ClusterMember member) {
         long id = 1000L * (number + 1) + ++grants;
         LeaseGrantRequest request = LeaseGrantRequest.newBuilder()
                 .setID(id)
-                .setTTL(1 + random.nextInt(MOST_SECONDS))
+                .setTTL(1 + random.nextInt(MAX_TTL_SECONDS))
                 .build();
-        long askedAt = world.simulation.now();
-        ask(member, EtcdMethods.LEASE_GRANT, request, reply -> {
+        long requestedAt = world.simulation.now();
+        send(member, EtcdMethods.LEASE_GRANT, request, reply -> {
             if (reply.isOk()) {
                 LeaseGrantResponse response = reply.as(LeaseGrantResponse.parser());
-                history.promised(id, askedAt, response.getTTL());
+                history.promised(id, requestedAt, response.getTTL());
                 lease = id;
             }
         });
@@ -81,7 +81,7 @@ class LeaseClient extends Client {
         LeaseRevokeRequest request =
                 LeaseRevokeRequest.newBuilder().setID(lease).build();
         lease = 0;
-        ask(member, EtcdMethods.LEASE_REVOKE, request, reply -> {});
+        send(member, EtcdMethods.LEASE_REVOKE, request, reply -> {});
     }
 
     private void put(ClusterMember member) {
@@ -91,7 +91,7 @@ class LeaseClient extends Client {
                 .setLease(lease)
                 .build();
         long began = world.checks.operations.begin();
-        ask(member, EtcdMethods.KV_PUT, request, reply -> {
+        send(member, EtcdMethods.KV_PUT, request, reply -> {
             if (reply.isOk()) {
                 world.checks.operations.put(began, request, reply.as(PutResponse.parser()));
             }
@@ -100,16 +100,16 @@ class LeaseClient extends Client {
 
     /** Renews a lease. Each renewal uses a new stream, because only the correctness of the response is checked. */
     final void renew(ClusterMember member, long id) {
-        long askedAt = world.simulation.now();
-        boolean[] over = new boolean[1];
+        long requestedAt = world.simulation.now();
+        boolean[] finished = new boolean[1];
         SimCall[] call = new SimCall[1];
         Runnable done = () -> {
-            if (!over[0]) {
-                over[0] = true;
+            if (!finished[0]) {
+                finished[0] = true;
                 if (call[0] != null) {
                     call[0].cancel();
                 }
-                rest();
+                scheduleNext();
             }
         };
         world.trace.add(name, () -> "to " + member.name() + ": keep alive " + id);
@@ -119,7 +119,7 @@ class LeaseClient extends Client {
                     LeaseKeepAliveResponse response = Reply.parse(LeaseKeepAliveResponse.parser(), message);
                     world.trace.add(name, () -> "from " + member.name() + ": kept alive " + Checks.oneLine(response));
                     if (response.getTTL() > 0) {
-                        history.promised(id, askedAt, response.getTTL());
+                        history.promised(id, requestedAt, response.getTTL());
                     } else if (id == lease) {
                         lease = 0;
                     }
@@ -128,10 +128,10 @@ class LeaseClient extends Client {
                 reply -> done.run());
         SimCall open = call[0];
         if (open == null) {
-            rest();
+            scheduleNext();
             return;
         }
         open.message(LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray());
-        world.simulation.after(PATIENCE, done);
+        world.simulation.after(TIMEOUT, done);
     }
 }

@@ -37,7 +37,7 @@ final class LinkFaults {
                 }
             }
         }
-        world.later(random, 3000, this::mendLinks);
+        world.later(random, 3000, this::healLinks);
     }
 
     void oneWay(ClusterMember member) {
@@ -49,17 +49,17 @@ final class LinkFaults {
                 world.network.cut(outwards ? from.id() : other.id(), outwards ? other.id() : from.id());
             }
         }
-        world.later(random, 3000, this::mendLinks);
+        world.later(random, 3000, this::healLinks);
     }
 
-    void lose() {
+    void dropMessages() {
         double share = random.nextDouble() / 3;
         world.fault("drops messages with probability " + share);
         world.network.setLoss(share);
         world.later(random, 1500, () -> world.network.setLoss(0));
     }
 
-    void disorder() {
+    void reorderAndDuplicate() {
         world.fault("reorders and repeats messages");
         world.network.setReordering(random.nextBoolean());
         world.network.setDuplication(random.nextDouble() / 4);
@@ -72,21 +72,21 @@ final class LinkFaults {
     void delay() {
         world.fault("delays messages");
         world.network.setDelay(Duration.ofMillis(1), Duration.ofMillis(10 << random.nextInt(5)));
-        world.later(random, 1500, this::usualDelay);
+        world.later(random, 1500, this::resetDelay);
     }
 
     /** Removes all link faults. */
-    void mendAll() {
+    void healAll() {
         world.network.heal();
-        usualDelay();
+        resetDelay();
     }
 
-    private void mendLinks() {
+    private void healLinks() {
         world.fault("restores the links");
         world.network.mend();
     }
 
-    private void usualDelay() {
+    private void resetDelay() {
         world.network.setDelay(Duration.ofNanos(200_000), Duration.ofNanos(2_000_000));
     }
 }

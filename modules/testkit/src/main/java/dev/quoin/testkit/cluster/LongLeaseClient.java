@@ -41,11 +41,11 @@ final class LongLeaseClient extends LeaseClient {
         if (history.endOf(id) != null || (releasing && !exists)) {
             stop();
         } else if (member == null) {
-            rest();
+            scheduleNext();
         } else if (releasing) {
             LeaseRevokeRequest request =
                     LeaseRevokeRequest.newBuilder().setID(id).build();
-            ask(member, EtcdMethods.LEASE_REVOKE, request, reply -> {});
+            send(member, EtcdMethods.LEASE_REVOKE, request, reply -> {});
         } else if (world.clientsIdleUntil == 0) {
             grantOnce(member, exists);
         } else if (history.promisedUntil(id) > grantedUntil) {
@@ -53,24 +53,24 @@ final class LongLeaseClient extends LeaseClient {
         } else if (random.nextInt(8) == 0) {
             renew(member, id);
         } else {
-            rest();
+            scheduleNext();
         }
     }
 
     private void grantOnce(ClusterMember member, boolean exists) {
         if (exists) {
-            rest();
+            scheduleNext();
             return;
         }
         LeaseGrantRequest request = LeaseGrantRequest.newBuilder()
                 .setID(id)
                 .setTTL(CHECKPOINT_INTERVAL.toSeconds() + random.nextInt(4, 9))
                 .build();
-        long askedAt = world.simulation.now();
-        ask(member, EtcdMethods.LEASE_GRANT, request, reply -> {
+        long requestedAt = world.simulation.now();
+        send(member, EtcdMethods.LEASE_GRANT, request, reply -> {
             if (reply.isOk()) {
                 history.promised(
-                        id, askedAt, reply.as(LeaseGrantResponse.parser()).getTTL());
+                        id, requestedAt, reply.as(LeaseGrantResponse.parser()).getTTL());
                 grantedUntil = history.promisedUntil(id);
             }
         });
@@ -80,7 +80,7 @@ final class LongLeaseClient extends LeaseClient {
         long until = history.promisedUntil(id);
         LeaseTimeToLiveRequest request =
                 LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-        ask(member, EtcdMethods.LEASE_TIME_TO_LIVE, request, reply -> {
+        send(member, EtcdMethods.LEASE_TIME_TO_LIVE, request, reply -> {
             if (reply.isOk()) {
                 long seconds = reply.as(LeaseTimeToLiveResponse.parser()).getTTL();
                 history.remaining(id, until, world.simulation.now(), seconds);

@@ -12,8 +12,8 @@ import java.util.List;
  * from the log.
  */
 final class MembershipClient extends Client {
-    private static final int MOST_VOTERS = 5;
-    private static final int LEAST_VOTERS = 3;
+    private static final int MAX_VOTERS = 5;
+    private static final int MIN_VOTERS = 3;
 
     private final Roster roster;
     private int added;
@@ -24,7 +24,7 @@ final class MembershipClient extends Client {
     }
 
     @Override
-    long mostPauseMillis() {
+    long maxPauseMillis() {
         return world.scenario == Scenario.MIXED ? 1500 : 400;
     }
 
@@ -33,7 +33,7 @@ final class MembershipClient extends Client {
         forgetMember();
         ClusterMember member = member();
         if (member == null) {
-            rest();
+            scheduleNext();
             return;
         }
         List<Long> learners = roster.learners();
@@ -45,12 +45,12 @@ final class MembershipClient extends Client {
             moveLeader();
         } else if (!learners.isEmpty() && dice < 7) {
             promote(member, learners.getFirst());
-        } else if (voters < MOST_VOTERS && learners.isEmpty() && dice < 9) {
+        } else if (voters < MAX_VOTERS && learners.isEmpty() && dice < 9) {
             add(member, random.nextInt(3) > 0);
-        } else if (voters > LEAST_VOTERS || !learners.isEmpty()) {
+        } else if (voters > MIN_VOTERS || !learners.isEmpty()) {
             remove(member, learners, voters);
         } else {
-            rest();
+            scheduleNext();
         }
     }
 
@@ -60,7 +60,7 @@ final class MembershipClient extends Client {
     private void alternate(List<Long> learners) {
         ClusterMember leader = world.leader();
         if (leader == null) {
-            rest();
+            scheduleNext();
             return;
         }
         List<Long> others =
@@ -78,11 +78,11 @@ final class MembershipClient extends Client {
         ClusterMember leader = world.leader();
         List<Long> voters = roster.voters();
         if (leader == null || voters.isEmpty()) {
-            rest();
+            scheduleNext();
             return;
         }
         long target = voters.get(random.nextInt(voters.size()));
-        ask(
+        send(
                 leader,
                 EtcdMethods.MAINTENANCE_MOVE_LEADER,
                 MoveLeaderRequest.newBuilder().setTargetID(target).build(),
@@ -91,7 +91,7 @@ final class MembershipClient extends Client {
 
     private void add(ClusterMember member, boolean learner) {
         KnownPeer fresh = KnownPeer.named("n" + ++added);
-        ask(
+        send(
                 member,
                 EtcdMethods.MEMBER_ADD,
                 MemberAddRequest.newBuilder()
@@ -102,7 +102,7 @@ final class MembershipClient extends Client {
     }
 
     private void promote(ClusterMember member, long id) {
-        ask(
+        send(
                 member,
                 EtcdMethods.MEMBER_PROMOTE,
                 MemberPromoteRequest.newBuilder().setID(id).build(),
@@ -110,14 +110,14 @@ final class MembershipClient extends Client {
     }
 
     private void remove(ClusterMember member, List<Long> learners, int voters) {
-        long id = !learners.isEmpty() && (voters <= LEAST_VOTERS || random.nextBoolean())
+        long id = !learners.isEmpty() && (voters <= MIN_VOTERS || random.nextBoolean())
                 ? learners.getFirst()
                 : roster.voters().get(random.nextInt(voters));
         remove(member, id);
     }
 
     private void remove(ClusterMember member, long id) {
-        ask(
+        send(
                 member,
                 EtcdMethods.MEMBER_REMOVE,
                 MemberRemoveRequest.newBuilder().setID(id).build(),

@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  */
 final class Nemesis {
     private static final long MAX_SYNC_NANOS = 5_000_000;
-    private static final Duration HAND_OVER = Duration.ofMillis(500);
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofMillis(500);
 
     private final World world;
     private final Roster roster;
@@ -24,7 +24,7 @@ final class Nemesis {
     private final LinkFaults links;
     private final ThreadFaults threads;
     private final List<Fault> faults;
-    private final int mostPauseMillis;
+    private final int maxPauseMillis;
     private boolean stopped;
     private int done;
 
@@ -58,12 +58,12 @@ final class Nemesis {
         this.links = new LinkFaults(world, random);
         this.threads = new ThreadFaults(world, random);
         this.faults = choose();
-        this.mostPauseMillis = switch (world.scenario) {
+        this.maxPauseMillis = switch (world.scenario) {
             case LONG_LEASES, OVERTAKING_SNAPSHOTS, INSTALLING_LEADER, SLOW_LINKS -> 2500;
             case SOLE_VOTER, LARGE_REQUESTS -> 1000;
             case MIXED, FAULTY_MEMBER -> 200 << random.nextInt(4);
         };
-        world.trace.add("plan", () -> world.scenario + ": " + faults + ", at most " + mostPauseMillis + " ms apart");
+        world.trace.add("plan", () -> world.scenario + ": " + faults + ", at most " + maxPauseMillis + " ms apart");
     }
 
     private List<Fault> choose() {
@@ -93,15 +93,15 @@ final class Nemesis {
     }
 
     void start() {
-        world.members.forEach(this::usualDisk);
-        world.later(random, mostPauseMillis, this::next);
+        world.members.forEach(this::resetDiskLatency);
+        world.later(random, maxPauseMillis, this::next);
     }
 
     private void next() {
         if (!stopped) {
             done++;
             inflict(faults.get(random.nextInt(faults.size())));
-            world.later(random, mostPauseMillis, this::next);
+            world.later(random, maxPauseMillis, this::next);
         }
     }
 
@@ -109,10 +109,10 @@ final class Nemesis {
     void stop() {
         stopped = true;
         world.fault("removes all faults");
-        links.mendAll();
-        threads.mendAll();
+        links.healAll();
+        threads.healAll();
         for (ClusterMember member : world.members) {
-            usualDisk(member);
+            resetDiskLatency(member);
             member.site().host().disk().heal();
             member.site().host().disk().stallSyncsUntil(0);
             if (member.isPaused()) {
@@ -131,8 +131,8 @@ final class Nemesis {
         switch (fault) {
             case PARTITION -> links.partition();
             case ONE_WAY -> links.oneWay(member);
-            case LOSS -> links.lose();
-            case DISORDER -> links.disorder();
+            case LOSS -> links.dropMessages();
+            case DISORDER -> links.reorderAndDuplicate();
             case DELAY -> links.delay();
             case PAUSE -> pause(random.nextBoolean() ? member : world.leaderOr(member));
             case KILL -> end(random.nextBoolean() ? member : world.leaderOr(member), false);
@@ -143,7 +143,7 @@ final class Nemesis {
             case SLOW_DISK -> {
                 world.fault("slows the disk of " + member.name());
                 member.site().host().disk().setMaxSyncNanos(20_000_000L << random.nextInt(5));
-                world.later(random, 1500, () -> usualDisk(member));
+                world.later(random, 1500, () -> resetDiskLatency(member));
             }
             case CLOCK -> member.site().host().skewWallClock(random.nextInt(-2000, 2000));
             case STALLED_SYNC -> stallSyncs(random.nextBoolean() ? member : world.leaderOr(member));
@@ -238,14 +238,14 @@ final class Nemesis {
             }
         };
         member.running().handOver(() -> world.simulation.after(Duration.ZERO, stop));
-        world.simulation.after(HAND_OVER, stop);
+        world.simulation.after(TRANSFER_TIMEOUT, stop);
     }
 
     private void startLater(ClusterMember member) {
         world.later(random, 1 + random.nextInt(3000), () -> roster.start(member));
     }
 
-    private void usualDisk(ClusterMember member) {
+    private void resetDiskLatency(ClusterMember member) {
         member.site().host().disk().setMaxSyncNanos(MAX_SYNC_NANOS);
     }
 }

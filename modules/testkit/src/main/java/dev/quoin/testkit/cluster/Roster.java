@@ -25,10 +25,10 @@ final class Roster {
     private final World world;
     private final RandomGenerator random;
     private final long clusterId;
-    private final Map<Long, Seat> seats = new TreeMap<>();
+    private final Map<Long, MemberEntry> entries = new TreeMap<>();
 
     /** A member's address and role. */
-    record Seat(KnownPeer peer, boolean learner) {}
+    record MemberEntry(KnownPeer peer, boolean learner) {}
 
     Roster(World world, long clusterId) {
         this.world = world;
@@ -38,15 +38,15 @@ final class Roster {
     }
 
     List<Long> voters() {
-        return seats.entrySet().stream()
-                .filter(seat -> !seat.getValue().learner)
+        return entries.entrySet().stream()
+                .filter(entry -> !entry.getValue().learner)
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     List<Long> learners() {
-        return seats.entrySet().stream()
-                .filter(seat -> seat.getValue().learner)
+        return entries.entrySet().stream()
+                .filter(entry -> entry.getValue().learner)
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -54,14 +54,14 @@ final class Roster {
     /** Returns the machines of the current members. A member that was just added may not have one yet. */
     List<ClusterMember> members() {
         return world.members.stream()
-                .filter(member -> seats.containsKey(member.id()) && !member.isRetired())
+                .filter(member -> entries.containsKey(member.id()) && !member.isRetired())
                 .toList();
     }
 
     /** Starts and retires machines until they match the membership. */
     void settle() {
-        for (Map.Entry<Long, Seat> seat : seats.entrySet()) {
-            ensure(seat.getKey());
+        for (Map.Entry<Long, MemberEntry> entry : entries.entrySet()) {
+            ensure(entry.getKey());
         }
         List.copyOf(world.members).forEach(member -> retireIfRemoved(member));
     }
@@ -70,7 +70,7 @@ final class Roster {
         switch (change.kind()) {
             case ADD_VOTER, ADD_LEARNER -> added(change);
             case REMOVE -> {
-                seats.remove(change.memberId());
+                entries.remove(change.memberId());
                 ClusterMember member = world.byId(change.memberId());
                 if (member != null) {
                     world.simulation.after(pause(3000), () -> retireIfRemoved(member));
@@ -85,8 +85,8 @@ final class Roster {
     private void added(MemberChange change) {
         long id = change.memberId();
         boolean learner = change.kind() == MemberChange.Kind.ADD_LEARNER;
-        Seat before = seats.get(id);
-        seats.put(id, new Seat(before == null ? peer(change) : before.peer, learner));
+        MemberEntry before = entries.get(id);
+        entries.put(id, new MemberEntry(before == null ? peer(change) : before.peer, learner));
         if (world.byId(id) == null) {
             world.simulation.after(pause(800), () -> ensure(id));
         }
@@ -111,17 +111,17 @@ final class Roster {
     }
 
     private void ensure(long id) {
-        Seat seat = seats.get(id);
-        if (seat == null) {
+        MemberEntry entry = entries.get(id);
+        if (entry == null) {
             return;
         }
         ClusterMember member = world.byId(id);
         if (member == null) {
-            world.network.locate(seat.peer.url(), id);
+            world.network.locate(entry.peer.url(), id);
             List<KnownPeer> known = new ArrayList<>();
-            seats.values().forEach(other -> known.add(other.peer));
+            entries.values().forEach(other -> known.add(other.peer));
             member = world.add(new MemberSite(
-                    seat.peer.name(),
+                    entry.peer.name(),
                     new MemberIdentity(clusterId, id),
                     List.of(),
                     known,
@@ -142,13 +142,13 @@ final class Roster {
     }
 
     private void retireIfRemoved(ClusterMember member) {
-        if (!seats.containsKey(member.id()) && !member.isRetired()) {
+        if (!entries.containsKey(member.id()) && !member.isRetired()) {
             world.trace.add("op", () -> "retires " + member.name());
             member.retire();
         }
     }
 
-    private Duration pause(int mostMillis) {
-        return Duration.ofMillis(random.nextInt(mostMillis));
+    private Duration pause(int maxMillis) {
+        return Duration.ofMillis(random.nextInt(maxMillis));
     }
 }

@@ -84,13 +84,13 @@ final class SimCall extends MemoryCall {
 
     @Override
     protected void received(byte[] bytes) {
-        ByteBuffer pieces = largeMessage;
-        if (pieces == null) {
+        ByteBuffer chunks = largeMessage;
+        if (chunks == null) {
             deliver(bytes);
-        } else if (!pieces.put(bytes).hasRemaining()) {
+        } else if (!chunks.put(bytes).hasRemaining()) {
             largeMessage = null;
-            byte[] whole = new byte[pieces.capacity()];
-            pieces.get(0, whole);
+            byte[] whole = new byte[chunks.capacity()];
+            chunks.get(0, whole);
             deliver(whole);
         }
     }

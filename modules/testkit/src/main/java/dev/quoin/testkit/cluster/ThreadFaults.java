@@ -17,7 +17,7 @@ final class ThreadFaults {
     }
 
     /** Resumes all threads, and cancels the remaining steps of faults in progress. */
-    void mendAll() {
+    void healAll() {
         stopped = true;
         world.members.forEach(member -> member.site().host().resumeAgents());
     }
@@ -54,7 +54,7 @@ final class ThreadFaults {
         }
         after(100, 500, () -> {
             world.isolate(leader);
-            after(600, 900, this::mendLinks);
+            after(600, 900, this::healLinks);
         });
     }
 
@@ -64,7 +64,7 @@ final class ThreadFaults {
         after(200, 700, () -> {
             world.isolate(member);
             after(400, 1000, () -> {
-                mendLinks();
+                healLinks();
                 after(200, 400, resume);
             });
         });
@@ -74,7 +74,7 @@ final class ThreadFaults {
     void electInstallingMember(ClusterMember member) {
         world.isolate(member);
         after(700, 1200, () -> {
-            mendLinks();
+            healLinks();
             after(500, 900, suspendApply(member));
             after(120, 280, () -> moveLeader(member));
         });
@@ -99,7 +99,7 @@ final class ThreadFaults {
         };
     }
 
-    private void mendLinks() {
+    private void healLinks() {
         world.fault("restores the links");
         world.network.mend();
     }

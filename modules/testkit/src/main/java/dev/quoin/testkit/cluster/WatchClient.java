@@ -38,7 +38,7 @@ final class WatchClient extends Client {
     }
 
     @Override
-    long mostPauseMillis() {
+    long maxPauseMillis() {
         return 400;
     }
 
@@ -51,13 +51,13 @@ final class WatchClient extends Client {
             switch (random.nextInt(8)) {
                 case 0 -> leave(open);
                 case 1, 2 -> setSlow(open, !slow);
-                case 3 -> askProgress(open);
+                case 3 -> requestProgress(open);
                 default -> {
                     // Keep waiting for events.
                 }
             }
         }
-        rest();
+        scheduleNext();
     }
 
     /** Stops applying backpressure and switching members, so that the watch can catch up. */
@@ -127,7 +127,7 @@ final class WatchClient extends Client {
         }
     }
 
-    private void askProgress(SimCall open) {
+    private void requestProgress(SimCall open) {
         open.message(WatchRequest.newBuilder()
                 .setProgressRequest(WatchProgressRequest.getDefaultInstance())
                 .build()

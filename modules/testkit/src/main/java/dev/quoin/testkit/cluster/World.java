@@ -81,8 +81,8 @@ final class World {
     }
 
     /** Runs an action after a random delay of up to about the given number of milliseconds. */
-    void later(RandomGenerator random, int mostMillis, Runnable action) {
-        simulation.after(Duration.ofNanos(random.nextLong(1_000_000, 1_000_000L * mostMillis + 1_000_001)), action);
+    void later(RandomGenerator random, int maxMillis, Runnable action) {
+        simulation.after(Duration.ofNanos(random.nextLong(1_000_000, 1_000_000L * maxMillis + 1_000_001)), action);
     }
 
     /** Cuts all links of a member. */

@@ -33,14 +33,14 @@ public interface LogCases extends EngineCases {
             SimMember member = cluster.member(1);
             member.host().disk().setMaxSyncNanos(3_000_000);
             List<String> acknowledged = new ArrayList<>();
-            for (int life = 0; life < 4; life++) {
+            for (int incarnation = 0; incarnation < 4; incarnation++) {
                 member.start();
                 member.machine().onCommand(acknowledged::add);
                 cluster.awaitLeader();
                 assertThat(SimCluster.commandsOf(member)).as("seed %d", seed).containsAll(acknowledged);
                 acknowledged.clear();
                 acknowledged.addAll(SimCluster.commandsOf(member));
-                liveAndDie(cluster, member, seed, life);
+                proposeThenCrash(cluster, member, seed, incarnation);
             }
             member.start();
             cluster.awaitLeader();
@@ -49,15 +49,15 @@ public interface LogCases extends EngineCases {
         }
     }
 
-    private static void liveAndDie(SimCluster cluster, SimMember member, int seed, int life) {
+    private static void proposeThenCrash(SimCluster cluster, SimMember member, int seed, int incarnation) {
         for (int i = 0; i < 30; i++) {
-            cluster.propose(member, life + "-" + i);
+            cluster.propose(member, incarnation + "-" + i);
             cluster.simulation().runFor(Duration.ofNanos((seed * 37L + i * 101L) % 2500 * 1000));
             if (i == 15 && seed % 2 == 0) {
                 member.machine().persist();
             }
         }
-        if ((seed + life) % 2 == 0) {
+        if ((seed + incarnation) % 2 == 0) {
             member.crash();
         } else {
             member.kill();
@@ -127,14 +127,14 @@ public interface LogCases extends EngineCases {
         SimMember member = startedAlone(cluster);
         member.stop();
         SimHost host = member.host();
-        ConsensusContext stranger = new ConsensusContext(
+        ConsensusContext otherCluster = new ConsensusContext(
                 host,
                 SimMember.DIRECTORY,
                 new MemberIdentity(0xc2, 1),
                 new Bootstrap(List.of()),
                 new RecordingMachine(new RecordingMachine.Durable()),
                 cluster.network().connect(1));
-        assertThatThrownBy(() -> cluster.open(stranger))
+        assertThatThrownBy(() -> cluster.open(otherCluster))
                 .isInstanceOf(ClusterException.class)
                 .extracting(e -> ((ClusterException) e).reason())
                 .isEqualTo(Reason.CORRUPT);
@@ -196,15 +196,15 @@ public interface LogCases extends EngineCases {
                     .orElseThrow()
                     .term();
             Membership alone = new Membership(Set.of(1L), Set.of(), Set.of(), Set.of(), false);
-            List<LoggedEntry> behind = new ArrayList<>(
+            List<LoggedEntry> laterEntries = new ArrayList<>(
                     entries.stream().filter(entry -> entry.index() > applied).toList());
-            behind.add(behind.getLast());
+            laterEntries.add(laterEntries.getLast());
             return new LogSeed(
                     new SnapshotMeta(applied, term, alone),
                     log.term(),
                     log.vote(),
                     log.commitIndex(),
-                    behind.iterator());
+                    laterEntries.iterator());
         }
     }
 

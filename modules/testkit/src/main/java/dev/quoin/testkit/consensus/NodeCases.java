@@ -22,16 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 public interface NodeCases extends EngineCases {
     /** Skipped for an engine with an external log, because the kit cannot provide that service to a real node. */
     @Test
-    default void aNodeRunsOnIt(@TempDir Path folder) {
+    default void aNodeRunsOnIt(@TempDir Path directory) {
         assumeFalse(engine().offers(ConsensusCapability.LOG_ELSEWHERE), "the engine uses an external log");
         NodeLauncher launcher = NodeLauncher.required();
         ConsensusProvider provider = engine().provider();
         List<String> flags = new ArrayList<>(NodeLauncher.flags(provider, engine().config()));
         flags.add("--consensus=" + provider.name());
-        for (int life = 0; life < 2; life++) {
-            try (LaunchedNode node = launcher.start(folder.resolve("node"), provider, flags, Set.of());
+        for (int incarnation = 0; incarnation < 2; incarnation++) {
+            try (LaunchedNode node = launcher.start(directory.resolve("node"), provider, flags, Set.of());
                     JsonClient client = new JsonClient(node.clientUrl())) {
-                assertThat(client.get("k")).isEqualTo(life == 0 ? "" : "v");
+                assertThat(client.get("k")).isEqualTo(incarnation == 0 ? "" : "v");
                 assertThat(client.put("k", "v")).isEqualTo(200);
             }
         }

@@ -29,7 +29,7 @@ public final class RecordingMachine implements StateMachine {
     /** The prefix of commands that must be converted before they are sent to an etcd member. */
     public static final String FORMER = "former: ";
     /** Marks a snapshot in etcd's format. It precedes the number of commands. */
-    private static final int ETCDS_FORM = -1;
+    private static final int ETCD_FORMAT_MARKER = -1;
 
     private final Durable durable;
     private final List<String> leaders = new ArrayList<>();
@@ -231,7 +231,7 @@ public final class RecordingMachine implements StateMachine {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             try (DataOutputStream data = new DataOutputStream(out)) {
                 if (forEtcd) {
-                    data.writeInt(ETCDS_FORM);
+                    data.writeInt(ETCD_FORMAT_MARKER);
                 }
                 data.writeInt(state.commands.size());
                 for (String command : state.commands) {
@@ -300,7 +300,7 @@ public final class RecordingMachine implements StateMachine {
             commands = new ArrayList<>();
             try (DataInputStream data = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
                 int count = data.readInt();
-                forEtcd = count == ETCDS_FORM;
+                forEtcd = count == ETCD_FORMAT_MARKER;
                 if (forEtcd) {
                     count = data.readInt();
                 }

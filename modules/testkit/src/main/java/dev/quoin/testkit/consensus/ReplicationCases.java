@@ -45,7 +45,7 @@ public interface ReplicationCases extends EngineCases {
         for (int i = 0; i < 30; i++) {
             SimMember reader = cluster.member(1 + (i / 3) % 3);
             cluster.proposeAndAwait(cluster.member(1 + i % 3), "c" + i);
-            answered(cluster, reader.node()::readBarrier);
+            awaitResult(cluster, reader.node()::readBarrier);
             assertThat(SimCluster.commandsOf(reader)).contains("c" + i);
         }
     }
@@ -57,16 +57,16 @@ public interface ReplicationCases extends EngineCases {
         for (int i = 0; i < 30; i++) {
             SimMember reader = cluster.member(1 + (i / 3) % 3);
             cluster.proposeAndAwait(cluster.member(1 + i % 3), "c" + i);
-            long index = answered(cluster, reader.node()::readIndex);
+            long index = awaitResult(cluster, reader.node()::readIndex);
             cluster.simulation()
                     .runUntil("applied", () -> reader.machine().appliedIndex() >= index, SimCluster.PATIENCE);
             assertThat(SimCluster.commandsOf(reader)).contains("c" + i);
         }
     }
 
-    private static long answered(SimCluster cluster, Consumer<Completion<Long>> question) {
+    private static long awaitResult(SimCluster cluster, Consumer<Completion<Long>> request) {
         Answer<Long> answer = new Answer<>();
-        question.accept(answer);
+        request.accept(answer);
         cluster.simulation().runUntil("an answer", answer::isAnswered, SimCluster.PATIENCE);
         assertThat(answer.failure()).isNull();
         return Objects.requireNonNull(answer.result());

@@ -29,16 +29,16 @@ public final class LeaseHistory {
         revoked.add(lease);
     }
 
-    /** Records that a grant or renewal, requested at {@code askedAt}, returned the given TTL in seconds. */
-    public void promised(long lease, long askedAt, long ttlSeconds) {
-        long until = askedAt + ttlSeconds * SECOND;
+    /** Records that a grant or renewal, requested at {@code requestedAt}, returned the given TTL in seconds. */
+    public void promised(long lease, long requestedAt, long ttlSeconds) {
+        long until = requestedAt + ttlSeconds * SECOND;
         promised.merge(lease, until, Math::max);
         Long end = ended.get(lease);
         if (end != null) {
             check(lease, end, until);
             violations.require(
-                    end >= askedAt,
-                    () -> "lease " + Long.toHexString(lease) + " was promised at " + askedAt / NANOS
+                    end >= requestedAt,
+                    () -> "lease " + Long.toHexString(lease) + " was promised at " + requestedAt / NANOS
                             + " s, but ended at " + end / NANOS + " s");
         }
     }

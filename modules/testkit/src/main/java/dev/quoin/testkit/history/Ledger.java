@@ -103,12 +103,12 @@ public final class Ledger {
      * Records that a member is the leader of a term. After a restart it must not lead the same term again, because it
      * may have lost entries of that term that other members hold.
      *
-     * @param life identifies the member's process incarnation
+     * @param incarnation identifies the member's process incarnation
      */
-    public void leads(String member, long term, Object life) {
-        Object known = lives.putIfAbsent(term, life);
+    public void leads(String member, long term, Object incarnation) {
+        Object known = lives.putIfAbsent(term, incarnation);
         violations.require(
-                known == null || known == life, () -> member + " leads term " + term + " again after a restart");
+                known == null || known == incarnation, () -> member + " leads term " + term + " again after a restart");
     }
 
     private boolean isNew(String member, long index, long term, byte[] content) {

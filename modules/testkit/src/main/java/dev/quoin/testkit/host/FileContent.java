@@ -97,13 +97,13 @@ final class FileContent {
      */
     void failSync(RandomGenerator random, long now) {
         settle(now);
-        durable = survivor(random);
+        durable = contentAfterCrash(random);
         unsynced.clear();
         syncs.clear();
     }
 
     /** Handles a process exit. The writes of its last task are now in the page cache. */
-    void outlive(long now) {
+    void onProcessExit(long now) {
         unsynced.replaceAll(change -> change.madeAt <= now
                 ? change
                 : new Change(change.from, change.length, change.bytes, change.sizeAfter, now));
@@ -114,7 +114,7 @@ final class FileContent {
         settle(now);
         // A task that waited for the disk ran ahead of the simulation. Its writes after the crash never happened.
         unsynced.removeIf(change -> change.madeAt > now);
-        durable = survivor(random);
+        durable = contentAfterCrash(random);
         seen = durable.copy();
         unsynced.clear();
         syncs.clear();
@@ -127,7 +127,7 @@ final class FileContent {
         durable.put(position, one, 0, 1);
     }
 
-    private Bytes survivor(RandomGenerator random) {
+    private Bytes contentAfterCrash(RandomGenerator random) {
         Bytes result = durable.copy();
         int changes = unsynced.size();
         if (changes == 0) {

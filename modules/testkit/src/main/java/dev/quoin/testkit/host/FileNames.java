@@ -25,33 +25,33 @@ final class FileNames {
 
     /** A directory, or a file with its content. */
     private record Node(@Nullable FileContent content) {
-        static final Node FOLDER = new Node(null);
+        static final Node DIRECTORY = new Node(null);
     }
 
     /** One change to a directory, which removes an entry, adds one, or does both atomically in a rename. */
     private static final class Change {
         private final Path folder;
-        private final @Nullable Path gone;
-        private final @Nullable Path come;
+        private final @Nullable Path removed;
+        private final @Nullable Path added;
         private final @Nullable Node node;
         private long madeAt;
         /** The time from which this change survives a crash. */
         private long durableAt = Long.MAX_VALUE;
 
-        Change(Path folder, @Nullable Path gone, @Nullable Path come, @Nullable Node node, long madeAt) {
+        Change(Path folder, @Nullable Path removed, @Nullable Path added, @Nullable Node node, long madeAt) {
             this.folder = folder;
-            this.gone = gone;
-            this.come = come;
+            this.removed = removed;
+            this.added = added;
             this.node = node;
             this.madeAt = madeAt;
         }
 
         void applyTo(Map<Path, Node> names) {
-            if (gone != null) {
-                names.remove(gone);
+            if (removed != null) {
+                names.remove(removed);
             }
-            if (come != null && node != null) {
-                names.put(come, node);
+            if (added != null && node != null) {
+                names.put(added, node);
             }
         }
     }
@@ -79,8 +79,8 @@ final class FileNames {
 
     FileContent openOrCreate(Path path) throws IOException {
         if (!seen.containsKey(path)) {
-            requireFolder(path);
-            change(folderOf(path), null, path, new Node(new FileContent()));
+            requireParent(path);
+            change(parentOf(path), null, path, new Node(new FileContent()));
         }
         return file(path);
     }
@@ -92,14 +92,14 @@ final class FileNames {
     }
 
     void createDirectories(Path folder) throws IOException {
-        if (folder.getParent() == null || seen.get(folder) == Node.FOLDER) {
+        if (folder.getParent() == null || seen.get(folder) == Node.DIRECTORY) {
             return;
         }
         if (seen.containsKey(folder)) {
             throw new FileAlreadyExistsException(folder.toString());
         }
-        createDirectories(folderOf(folder));
-        change(folderOf(folder), null, folder, Node.FOLDER);
+        createDirectories(parentOf(folder));
+        change(parentOf(folder), null, folder, Node.DIRECTORY);
     }
 
     void rename(Path from, Path to) throws IOException {
@@ -107,15 +107,15 @@ final class FileNames {
         if (node == null) {
             throw new NoSuchFileException(from.toString());
         }
-        if (!folderOf(from).equals(folderOf(to))) {
+        if (!parentOf(from).equals(parentOf(to))) {
             throw new IOException(from + ": cannot be moved to another directory");
         }
-        change(folderOf(from), from, to, node);
+        change(parentOf(from), from, to, node);
     }
 
     void delete(Path path) {
         if (seen.containsKey(path)) {
-            change(folderOf(path), path, null, null);
+            change(parentOf(path), path, null, null);
         }
     }
 
@@ -148,9 +148,9 @@ final class FileNames {
     }
 
     /** Handles a process exit. The operating system keeps all of its changes. */
-    void outlive(long now) {
+    void onProcessExit(long now) {
         unsynced.forEach(change -> change.madeAt = Math.min(change.madeAt, now));
-        files().forEach(content -> content.outlive(now));
+        files().forEach(content -> content.onProcessExit(now));
     }
 
     /**
@@ -170,7 +170,7 @@ final class FileNames {
         TreeMap<Path, Node> reachable = new TreeMap<>();
         // A directory sorts before its entries.
         durable.forEach((path, node) -> {
-            Path folder = folderOf(path);
+            Path folder = parentOf(path);
             if (folder.getParent() == null || reachable.containsKey(folder)) {
                 reachable.put(path, node);
             }
@@ -180,20 +180,20 @@ final class FileNames {
         files().forEach(content -> content.crash(random, now));
     }
 
-    private void change(Path folder, @Nullable Path gone, @Nullable Path come, @Nullable Node node) {
-        Change change = new Change(folder, gone, come, node, clock.getAsLong());
+    private void change(Path folder, @Nullable Path removed, @Nullable Path added, @Nullable Node node) {
+        Change change = new Change(folder, removed, added, node, clock.getAsLong());
         change.applyTo(seen);
         unsynced.add(change);
     }
 
     /** Returns the parent directory. A root always exists and is its own parent. */
-    private static Path folderOf(Path path) {
+    private static Path parentOf(Path path) {
         Path folder = path.getParent();
         return folder == null ? path : folder;
     }
 
-    private void requireFolder(Path path) throws NoSuchFileException {
-        if (!exists(folderOf(path))) {
+    private void requireParent(Path path) throws NoSuchFileException {
+        if (!exists(parentOf(path))) {
             throw new NoSuchFileException(path.toString());
         }
     }

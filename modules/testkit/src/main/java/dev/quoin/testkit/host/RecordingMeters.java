@@ -16,36 +16,36 @@ import java.util.function.DoubleSupplier;
  * name{label="value"}}.
  */
 public final class RecordingMeters implements Meters {
-    private final ConcurrentMap<String, DoubleSupplier> figures = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, DoubleSupplier> metrics = new ConcurrentHashMap<>();
 
     /** Creates an instance with no metrics. */
     public RecordingMeters() {}
 
     /** Returns the current value of a metric. For a histogram, use {@code name_count} and {@code name_sum}. */
     public double value(String figure) {
-        DoubleSupplier found = figures.get(figure);
+        DoubleSupplier found = metrics.get(figure);
         if (found == null) {
-            throw new AssertionError("no metric " + figure + "; available: " + figures.keySet());
+            throw new AssertionError("no metric " + figure + "; available: " + metrics.keySet());
         }
         return found.getAsDouble();
     }
 
     /** Returns true if the metric exists. */
     public boolean has(String figure) {
-        return figures.containsKey(figure);
+        return metrics.containsKey(figure);
     }
 
     /** Returns the values of all metrics by name. */
     public Map<String, Double> values() {
         Map<String, Double> values = new TreeMap<>();
-        figures.forEach((name, value) -> values.put(name, value.getAsDouble()));
+        metrics.forEach((name, value) -> values.put(name, value.getAsDouble()));
         return values;
     }
 
     @Override
     public Counter counter(String name, String help, Label... labels) {
         DoubleAdder sum = new DoubleAdder();
-        figures.put(figure(name, labels), sum::sum);
+        metrics.put(figure(name, labels), sum::sum);
         return amount -> {
             if (amount < 0) {
                 throw new IllegalArgumentException(name + " cannot decrease by " + amount);
@@ -56,27 +56,27 @@ public final class RecordingMeters implements Meters {
 
     @Override
     public void counter(String name, String help, DoubleSupplier value, Label... labels) {
-        figures.put(figure(name, labels), value);
+        metrics.put(figure(name, labels), value);
     }
 
     @Override
     public Gauge gauge(String name, String help, Label... labels) {
         double[] last = new double[1];
-        figures.put(figure(name, labels), () -> last[0]);
+        metrics.put(figure(name, labels), () -> last[0]);
         return value -> last[0] = value;
     }
 
     @Override
     public void gauge(String name, String help, DoubleSupplier value, Label... labels) {
-        figures.put(figure(name, labels), value);
+        metrics.put(figure(name, labels), value);
     }
 
     @Override
     public Histogram histogram(String name, String help, double[] bounds, Label... labels) {
         LongAdder count = new LongAdder();
         DoubleAdder sum = new DoubleAdder();
-        figures.put(figure(name + "_count", labels), count::sum);
-        figures.put(figure(name + "_sum", labels), sum::sum);
+        metrics.put(figure(name + "_count", labels), count::sum);
+        metrics.put(figure(name + "_sum", labels), sum::sum);
         return value -> {
             count.increment();
             sum.add(value);

@@ -21,7 +21,7 @@ final class SimAgent implements Agent {
      * Tasks accepted while their sender was waiting for a disk. They count toward the capacity, and enter the inbox
      * when the wait ends.
      */
-    private final List<Runnable> underWay = new ArrayList<>();
+    private final List<Runnable> inFlight = new ArrayList<>();
 
     /** The number of tasks left in the current batch, which consists of those queued when it began. */
     private int leftInBatch;
@@ -30,7 +30,7 @@ final class SimAgent implements Agent {
     /** True if an urgent task, a timer or a half-full inbox has woken the agent. Otherwise its tasks wait. */
     private boolean awake;
 
-    private boolean resting;
+    private boolean blockedOnDisk;
     private boolean suspended;
     private boolean listed;
     private boolean closing;
@@ -57,12 +57,12 @@ final class SimAgent implements Agent {
 
     @Override
     public boolean offerLazily(Runnable task, BooleanSupplier urgent) {
-        if (closing || ended || inbox.size() + underWay.size() >= capacity) {
+        if (closing || ended || inbox.size() + inFlight.size() >= capacity) {
             return false;
         }
         SimAgent sender = simulation.running();
         if (sender != null && sender != this && simulation.isTaskAhead()) {
-            underWay.add(task);
+            inFlight.add(task);
             simulation.event(simulation.now(), false, () -> arrive(task, urgent));
         } else {
             add(task, urgent);
@@ -71,7 +71,7 @@ final class SimAgent implements Agent {
     }
 
     private void arrive(Runnable task, BooleanSupplier urgent) {
-        if (underWay.remove(task)) {
+        if (inFlight.remove(task)) {
             add(task, urgent);
         }
     }
@@ -107,8 +107,8 @@ final class SimAgent implements Agent {
         }
         closing = true;
         dueTimers.clear();
-        inbox.addAll(underWay);
-        underWay.clear();
+        inbox.addAll(inFlight);
+        inFlight.clear();
         if (isCurrent()) {
             update();
             return;
@@ -151,11 +151,11 @@ final class SimAgent implements Agent {
     }
 
     /** Blocks the agent for the time that its last task waited for the disk. */
-    void restFor(long nanos) {
+    void blockFor(long nanos) {
         if (nanos > 0) {
-            resting = true;
+            blockedOnDisk = true;
             simulation.event(simulation.currentInstant() + nanos, false, () -> {
-                resting = false;
+                blockedOnDisk = false;
                 update();
             });
         }
@@ -187,7 +187,7 @@ final class SimAgent implements Agent {
     void end() {
         ended = true;
         inbox.clear();
-        underWay.clear();
+        inFlight.clear();
         dueTimers.clear();
         batchToEnd = false;
         update();
@@ -195,7 +195,7 @@ final class SimAgent implements Agent {
 
     /** Adds the agent to the simulation's list of runnable agents, or removes it. */
     void update() {
-        boolean wanted = !ended && !resting && !suspended && !host.isPaused() && (awake || closing) && hasWork();
+        boolean wanted = !ended && !blockedOnDisk && !suspended && !host.isPaused() && (awake || closing) && hasWork();
         if (wanted != listed) {
             listed = wanted;
             simulation.setReady(this, wanted);

@@ -116,7 +116,7 @@ public final class SimDisk implements Disk {
      * @param now the running task's time, including its waits for the disk
      * @param instant the simulation's time, which is the earliest at which a crash can occur
      */
-    void live(LongSupplier now, LongSupplier instant, LongConsumer taken) {
+    void attachClock(LongSupplier now, LongSupplier instant, LongConsumer taken) {
         clock = now;
         reached = instant;
         takesTime = taken;
@@ -138,7 +138,7 @@ public final class SimDisk implements Disk {
 
     /** Simulates a process exit. No data is lost, but open files become unusable. */
     public void closeAll() {
-        names.outlive(reached());
+        names.onProcessExit(reached());
         generation++;
     }
 
@@ -222,7 +222,7 @@ public final class SimDisk implements Disk {
     public void syncDirectory(Path directory) throws IOException {
         before(DiskOperation.SYNC_DIRECTORY, directory);
         long begun = now();
-        spend();
+        simulateSyncLatency();
         names.sync(absolute(directory), reached(), begun, now());
     }
 
@@ -246,7 +246,7 @@ public final class SimDisk implements Disk {
         return random;
     }
 
-    void spend() {
+    void simulateSyncLatency() {
         if (stalledUntil > now()) {
             takesTime.accept(stalledUntil - now());
         }

@@ -57,7 +57,7 @@ final class SimFile implements DiskFile {
     public void sync() throws IOException {
         checkUsable();
         long begun = disk.now();
-        disk.spend();
+        disk.simulateSyncLatency();
         try {
             disk.before(DiskOperation.SYNC, path);
         } catch (IOException e) {

@@ -42,7 +42,7 @@ public final class SimHost implements Host {
         this.name = name;
         this.seed = Simulation.mix(simulation.seed(), name.hashCode());
         this.disk = new SimDisk(new SplittableRandom(seed));
-        disk.live(simulation::now, simulation::currentInstant, simulation::takeTime);
+        disk.attachClock(simulation::now, simulation::currentInstant, simulation::takeTime);
     }
 
     /** Creates a machine in a new simulation of its own. */

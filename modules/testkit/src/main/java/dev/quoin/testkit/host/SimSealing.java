@@ -78,23 +78,23 @@ public final class SimSealing implements Sealing {
         }
 
         @Override
-        public byte[] seal(long place, byte[] plain) {
+        public byte[] seal(long position, byte[] plain) {
             long nonce = random.nextLong();
             ByteBuffer sealed = ByteBuffer.allocate(PREFIX + plain.length);
             return sealed.putLong(nonce)
-                    .putInt(checksum(place, plain))
+                    .putInt(checksum(position, plain))
                     .put(mask(nonce, plain))
                     .array();
         }
 
         @Override
-        public byte @Nullable [] open(long place, byte[] sealed) {
+        public byte @Nullable [] open(long position, byte[] sealed) {
             if (sealed.length < PREFIX) {
                 return null;
             }
             ByteBuffer fields = ByteBuffer.wrap(sealed);
             byte[] plain = mask(fields.getLong(), Arrays.copyOfRange(sealed, PREFIX, sealed.length));
-            return checksum(place, plain) == fields.getInt() ? plain : null;
+            return checksum(position, plain) == fields.getInt() ? plain : null;
         }
 
         private byte[] mask(long nonce, byte[] bytes) {
@@ -106,11 +106,11 @@ public final class SimSealing implements Sealing {
             return mask;
         }
 
-        private int checksum(long place, byte[] plain) {
+        private int checksum(long position, byte[] plain) {
             CRC32C crc = new CRC32C();
             crc.update(ByteBuffer.allocate(2 * Long.BYTES)
                     .putLong(key)
-                    .putLong(place)
+                    .putLong(position)
                     .flip());
             crc.update(plain);
             return (int) crc.getValue();

@@ -28,7 +28,7 @@ public final class Simulation {
     private long fingerprint;
     private @Nullable SimAgent running;
     /** The time that the running task has waited for a disk. All other work takes no virtual time. */
-    private long debt;
+    private long diskWaitNanos;
 
     private @Nullable AssertionError failure;
 
@@ -78,7 +78,7 @@ public final class Simulation {
 
     /** Returns the nanoseconds since the start, as seen by the running task. */
     public long now() {
-        return now + debt;
+        return now + diskWaitNanos;
     }
 
     /** Schedules an action that runs outside any agent, such as a message delivery or a step of the test. */
@@ -152,15 +152,15 @@ public final class Simulation {
     /** Runs one task of an agent. May be nested in a task of another agent that waits for this one to terminate. */
     void turn(SimAgent agent) {
         SimAgent before = running;
-        long debtBefore = debt;
+        long previousDiskWaitNanos = diskWaitNanos;
         running = agent;
-        debt = 0;
+        diskWaitNanos = 0;
         fingerprint = mix(mix(fingerprint, now), agent.name().hashCode());
         try {
             guarded(agent::runOne);
         } finally {
-            agent.restFor(debt);
-            debt = debtBefore;
+            agent.blockFor(diskWaitNanos);
+            diskWaitNanos = previousDiskWaitNanos;
             running = before;
         }
     }
@@ -197,12 +197,12 @@ public final class Simulation {
 
     /** Returns true if the running task has waited for a disk, so that its {@link #now} is ahead of other agents'. */
     public boolean isTaskAhead() {
-        return debt > 0;
+        return diskWaitNanos > 0;
     }
 
     void takeTime(long nanos) {
         if (running != null) {
-            debt += nanos;
+            diskWaitNanos += nanos;
         }
     }
 

@@ -169,7 +169,7 @@ final class SimPeerTransport implements PeerTransport {
 
     @Override
     public void call(URI peer, String method, byte[] request, Completion<byte[]> done) {
-        new SimQuestion(network, this, peer, done).ask(method, request);
+        new SimPeerRpc(network, this, peer, done).ask(method, request);
     }
 
     @Override
@@ -178,7 +178,7 @@ final class SimPeerTransport implements PeerTransport {
         if (pages == null) {
             PeerTransport.super.request(peer, request, done);
         } else {
-            new SimPage(network, request, done).ask(pages);
+            new SimHttpRequest(network, request, done).ask(pages);
         }
     }
 

@@ -43,10 +43,10 @@ final class CrashChild {
         StorageBackend backend = provider.open(
                 provider.configSpec().read(config),
                 new StorageBackendContext(Path.of(arguments[1]), List.of(StorageFixture.ONE, StorageFixture.TWO)));
-        obey(backend, CrashScript.at(Long.parseLong(arguments[2]), backend.appliedIndex()));
+        runCommands(backend, CrashScript.at(Long.parseLong(arguments[2]), backend.appliedIndex()));
     }
 
-    private static void obey(StorageBackend backend, CrashScript script) throws IOException {
+    private static void runCommands(StorageBackend backend, CrashScript script) throws IOException {
         System.out.println("open " + backend.appliedIndex());
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String command = commands.readLine(); command != null; command = commands.readLine()) {

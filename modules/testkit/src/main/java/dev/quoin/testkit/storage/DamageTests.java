@@ -29,7 +29,7 @@ public interface DamageTests extends StorageFixture {
     /** Flips one bit anywhere in any file. */
     @Test
     default void flippedBits() throws IOException {
-        Folder whole = prepare();
+        DirectoryImage whole = prepare();
         Random random = new Random(5);
         whole.forEach((name, content) -> {
             for (int i = 0; i < flipsPerFile() && content.length > 0; i++) {
@@ -49,7 +49,7 @@ public interface DamageTests extends StorageFixture {
     /** Truncates each file. */
     @Test
     default void truncatedFiles() throws IOException {
-        Folder whole = prepare();
+        DirectoryImage whole = prepare();
         whole.forEach((name, content) -> {
             for (int length :
                     new int[] {0, 1, content.length / 3, content.length - 4096, content.length - 100, content.length - 1
@@ -64,7 +64,7 @@ public interface DamageTests extends StorageFixture {
     /** Overwrites a page of a file with zeros or with another of its pages. */
     @Test
     default void lostPages() throws IOException {
-        Folder whole = prepare();
+        DirectoryImage whole = prepare();
         Random random = new Random(6);
         whole.forEach((name, content) -> {
             for (int i = 0; i < 8 && content.length >= 4096; i++) {
@@ -84,11 +84,11 @@ public interface DamageTests extends StorageFixture {
     /** Deletes each file. */
     @Test
     default void missingFiles() throws IOException {
-        Folder whole = prepare();
+        DirectoryImage whole = prepare();
         whole.forEach((name, content) -> check(whole, name, null, "removed"));
     }
 
-    private Folder prepare() throws IOException {
+    private DirectoryImage prepare() throws IOException {
         try (StorageBackend backend = open()) {
             CrashScript script = new CrashScript(31);
             for (int i = 1; i <= 60; i++) {
@@ -98,14 +98,14 @@ public interface DamageTests extends StorageFixture {
                 }
             }
         }
-        return Folder.read(directory());
+        return DirectoryImage.read(directory());
     }
 
-    private void check(Folder whole, String name, byte @Nullable [] damaged, String how) {
+    private void check(DirectoryImage whole, String name, byte @Nullable [] damaged, String how) {
         String what = name + " " + how;
         Path directory = folder().resolve("damaged-" + Integer.toHexString(what.hashCode()));
         try {
-            Folder copy = new Folder();
+            DirectoryImage copy = new DirectoryImage();
             copy.files().putAll(whole.files());
             if (damaged == null) {
                 copy.files().remove(name);
@@ -122,7 +122,7 @@ public interface DamageTests extends StorageFixture {
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         } finally {
-            Folder.remove(directory);
+            DirectoryImage.remove(directory);
         }
     }
 

@@ -29,9 +29,9 @@ public interface PowerLossTests extends StorageFixture {
                 backend.sync();
                 commit(backend, script, 25);
                 long synced = backend.sync();
-                Folder before = Folder.read(directory);
+                DirectoryImage before = DirectoryImage.read(directory);
                 commit(backend, script, 10);
-                Folder after = Folder.read(directory);
+                DirectoryImage after = DirectoryImage.read(directory);
                 for (int mixture = 0; mixture < 8; mixture++) {
                     Path target = folder().resolve("mixture-" + seed + "-" + mixture);
                     mix(before, after, new Random(seed * 100 + mixture)).write(target);
@@ -58,8 +58,8 @@ public interface PowerLossTests extends StorageFixture {
         }
     }
 
-    private static Folder mix(Folder before, Folder after, Random random) throws IOException {
-        Folder mixed = new Folder();
+    private static DirectoryImage mix(DirectoryImage before, DirectoryImage after, Random random) throws IOException {
+        DirectoryImage mixed = new DirectoryImage();
         after.forEach((name, late) -> {
             byte[] early = before.files().get(name);
             if (early != null) {

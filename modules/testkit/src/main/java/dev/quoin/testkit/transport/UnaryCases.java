@@ -83,7 +83,7 @@ public interface UnaryCases extends Cases {
     @Test
     default void aResponseInPiecesArrivesAsOneMessage() throws Exception {
         byte[] message = someBytes(3_000_000);
-        PieceByPiece sender = new PieceByPiece(message);
+        ChunkedSender sender = new ChunkedSender(message);
         TestApi api = new TestApi().unary(METHOD, (call, request) -> sender.answer(call));
         TransportClient client =
                 harness().client(harness().start(api, TransportHarness.LIMITS).address());

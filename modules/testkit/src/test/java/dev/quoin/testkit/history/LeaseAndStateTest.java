@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class LeaseAndStateTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final Fed fed = new Fed();
+    private final LedgerFixture fed = new LedgerFixture();
     private final LeaseHistory leases = new LeaseHistory(fed.violations);
     private final StateHistory states = new StateHistory(fed.violations);
 

@@ -6,12 +6,12 @@ import dev.quoin.api.consensus.MemberChange;
 import org.junit.jupiter.api.Test;
 
 class LedgerTest {
-    private final Fed fed = new Fed();
+    private final LedgerFixture fed = new LedgerFixture();
     private final Ledger ledger = fed.ledger;
 
     @Test
     void acceptsMembersThatApplySameEntries() {
-        byte[] put = Fed.request(Fed.put("a", "1")).toByteArray();
+        byte[] put = LedgerFixture.request(LedgerFixture.put("a", "1")).toByteArray();
         for (String member : new String[] {"m1", "m2", "m3"}) {
             ledger.command(member, 1, 1, put);
             ledger.command(member, 2, 2, new byte[0]);
@@ -28,8 +28,8 @@ class LedgerTest {
 
     @Test
     void detectsConflictingEntryAtIndex() {
-        ledger.command("m1", 1, 1, Fed.request(Fed.put("a", "1")).toByteArray());
-        ledger.command("m2", 1, 1, Fed.request(Fed.put("a", "2")).toByteArray());
+        ledger.command("m1", 1, 1, LedgerFixture.request(LedgerFixture.put("a", "1")).toByteArray());
+        ledger.command("m2", 1, 1, LedgerFixture.request(LedgerFixture.put("a", "2")).toByteArray());
         assertThat(fed.found).singleElement().asString().contains("m2 applies a different entry at index 1");
     }
 
@@ -85,7 +85,7 @@ class LedgerTest {
 
     @Test
     void detectsDuplicateRequest() {
-        fed.commit(Fed.request(Fed.put("a", "1"))).commit(Fed.request(Fed.put("a", "1")));
+        fed.commit(LedgerFixture.request(LedgerFixture.put("a", "1"))).commit(LedgerFixture.request(LedgerFixture.put("a", "1")));
         assertThat(fed.found).containsExactly("a request is in the log twice: the put of 1");
     }
 

@@ -27,24 +27,24 @@ class OperationsTest {
                     .setKey(A)
                     .setTarget(Compare.CompareTarget.MOD)
                     .setModRevision(2))
-            .addSuccess(RequestOp.newBuilder().setRequestPut(Fed.put("a", "new")))
+            .addSuccess(RequestOp.newBuilder().setRequestPut(LedgerFixture.put("a", "new")))
             .addFailure(RequestOp.newBuilder().setRequestRange(GET))
             .build();
 
-    private final Fed fed = new Fed();
+    private final LedgerFixture fed = new LedgerFixture();
     private final Operations operations = new Operations(fed.ledger, fed.violations);
 
     @Test
     void acceptsCorrectResponses() {
         fed.puts("a", "b");
-        operations.put(1, Fed.put("a", "v2"), putAt(2));
+        operations.put(1, LedgerFixture.put("a", "v2"), putAt(2));
         operations.range(2, GET, got(3, 2));
         fed.commit(InternalRaftRequest.newBuilder().setTxn(TXN).build());
         operations.txn(
                 3,
                 TXN,
                 TxnResponse.newBuilder()
-                        .setHeader(Fed.header(4))
+                        .setHeader(LedgerFixture.header(4))
                         .setSucceeded(true)
                         .build());
         operations.txn(4, TXN, failed(4, 4));
@@ -60,20 +60,20 @@ class OperationsTest {
     @Test
     void detectsLostPut() {
         fed.puts("b");
-        operations.put(1, Fed.put("a", "lost"), putAt(2));
+        operations.put(1, LedgerFixture.put("a", "lost"), putAt(2));
         assertThat(fed.found).singleElement().asString().contains("the response to a put is wrong");
     }
 
     @Test
     void detectsPutAtUnappliedRevision() {
-        operations.put(1, Fed.put("a", "v2"), putAt(2));
+        operations.put(1, LedgerFixture.put("a", "v2"), putAt(2));
         assertThat(fed.found).anyMatch(text -> text.contains("a response at revision 2"));
     }
 
     @Test
     void detectsWrongPreviousVersion() {
         fed.puts("a", "a");
-        PutRequest put = Fed.put("a", "v3").toBuilder().setPrevKv(true).build();
+        PutRequest put = LedgerFixture.put("a", "v3").toBuilder().setPrevKv(true).build();
         operations.put(1, put, putAt(3));
         operations.put(1, put, putAt(3).toBuilder().setPrevKv(fed.version(3)).build());
         assertThat(fed.found).hasSize(2).allMatch(text -> text.contains("the response to a put is wrong"));
@@ -83,14 +83,14 @@ class OperationsTest {
     void detectsWriteThatViolatesRealTimeOrder() {
         fed.puts("a", "b");
         operations.range(1, GET, got(3, 2));
-        operations.put(operations.begin(), Fed.put("b", "v3"), putAt(3));
+        operations.put(operations.begin(), LedgerFixture.put("b", "v3"), putAt(3));
         assertThat(fed.found).singleElement().asString().contains("a write of revision 3 began when revision 3");
     }
 
     @Test
     void detectsStaleRead() {
         fed.puts("a", "b");
-        operations.put(1, Fed.put("b", "v3"), putAt(3));
+        operations.put(1, LedgerFixture.put("b", "v3"), putAt(3));
         operations.range(operations.begin(), GET, got(2, 2));
         assertThat(fed.found)
                 .singleElement()
@@ -131,7 +131,7 @@ class OperationsTest {
                 1,
                 TXN,
                 TxnResponse.newBuilder()
-                        .setHeader(Fed.header(3))
+                        .setHeader(LedgerFixture.header(3))
                         .setSucceeded(true)
                         .build());
         operations.txn(1, TXN, failed(2, 2));
@@ -141,12 +141,12 @@ class OperationsTest {
     }
 
     private static PutResponse putAt(long revision) {
-        return PutResponse.newBuilder().setHeader(Fed.header(revision)).build();
+        return PutResponse.newBuilder().setHeader(LedgerFixture.header(revision)).build();
     }
 
     private RangeResponse got(long revision, long... versions) {
         RangeResponse.Builder response =
-                RangeResponse.newBuilder().setHeader(Fed.header(revision)).setCount(versions.length);
+                RangeResponse.newBuilder().setHeader(LedgerFixture.header(revision)).setCount(versions.length);
         for (long version : versions) {
             response.addKvs(fed.version(version));
         }
@@ -156,14 +156,14 @@ class OperationsTest {
     private TxnResponse failed(long revision, long version) {
         RangeResponse range = got(revision, version).toBuilder().clearHeader().build();
         return TxnResponse.newBuilder()
-                .setHeader(Fed.header(revision))
+                .setHeader(LedgerFixture.header(revision))
                 .addResponses(ResponseOp.newBuilder().setResponseRange(range))
                 .build();
     }
 
     private DeleteRangeResponse deleted(long revision, int count, long... previous) {
         DeleteRangeResponse.Builder response =
-                DeleteRangeResponse.newBuilder().setHeader(Fed.header(revision)).setDeleted(count);
+                DeleteRangeResponse.newBuilder().setHeader(LedgerFixture.header(revision)).setDeleted(count);
         for (long version : previous) {
             response.addPrevKvs(fed.version(version));
         }

@@ -10,7 +10,7 @@ import dev.quoin.protocol.rpc.WatchResponse;
 import org.junit.jupiter.api.Test;
 
 class WatchHistoryTest {
-    private final Fed fed = new Fed();
+    private final LedgerFixture fed = new LedgerFixture();
     private final WatchHistory watch = watch(false);
 
     private WatchHistory watch(boolean previous) {
@@ -126,7 +126,7 @@ class WatchHistoryTest {
     }
 
     private static WatchResponse progress(long revision) {
-        return WatchResponse.newBuilder().setHeader(Fed.header(revision)).build();
+        return WatchResponse.newBuilder().setHeader(LedgerFixture.header(revision)).build();
     }
 
     private static WatchResponse cancelled(long compacted) {

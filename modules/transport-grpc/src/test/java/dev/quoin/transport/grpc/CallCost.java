@@ -31,11 +31,11 @@ final class CallCost extends RawTest {
 
     @Test
     void print() throws Exception {
-        byte[] answer = new byte[256];
+        byte[] response = new byte[256];
         api.unary(
                 METHOD,
                 (call, request) ->
-                        call.complete(call.allocate(answer.length).put(answer).flip()));
+                        call.complete(call.allocate(response.length).put(response).flip()));
         net.put("event-loops", "0");
         InetSocketAddress address = start();
         report("the first", run(address, 60_000));

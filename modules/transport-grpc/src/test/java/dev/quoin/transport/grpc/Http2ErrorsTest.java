@@ -36,37 +36,37 @@ final class Http2ErrorsTest extends RawTest {
     private static final int ENHANCE_YOUR_CALM = 11;
 
     /** A protocol violation by a client. */
-    interface Mistake {
+    interface Violation {
         void make(RawConnection connection) throws Exception;
     }
 
-    private static Arguments mistake(String name, int error, Mistake mistake) {
-        return Arguments.argumentSet(name, error, mistake);
+    private static Arguments violation(String name, int error, Violation violation) {
+        return Arguments.argumentSet(name, error, violation);
     }
 
     static Stream<Arguments> connectionErrors() {
         return Stream.of(
-                mistake("DATA on stream 0", PROTOCOL_ERROR, c -> c.frame(DATA, 0, 0, new byte[4])),
-                mistake("DATA on an idle stream", PROTOCOL_ERROR, c -> c.frame(DATA, 0, 5, new byte[4])),
-                mistake("HEADERS with an even id", PROTOCOL_ERROR, c -> c.request(2, END_STREAM, TestApi.ECHO)),
-                mistake("RST_STREAM on an idle stream", PROTOCOL_ERROR, c -> c.number(RST_STREAM, 0, 7, 8)),
-                mistake("WINDOW_UPDATE on an idle stream", PROTOCOL_ERROR, c -> c.number(WINDOW_UPDATE, 0, 7, 8)),
-                mistake("WINDOW_UPDATE of 0", PROTOCOL_ERROR, c -> c.number(WINDOW_UPDATE, 0, 0, 0)),
-                mistake("window overflow", FLOW_CONTROL_ERROR, c -> c.number(WINDOW_UPDATE, 0, 0, Integer.MAX_VALUE)),
-                mistake("a frame too long", FRAME_SIZE_ERROR, c -> c.frame(DATA, 0, 1, new byte[16385])),
-                mistake(
+                violation("DATA on stream 0", PROTOCOL_ERROR, c -> c.frame(DATA, 0, 0, new byte[4])),
+                violation("DATA on an idle stream", PROTOCOL_ERROR, c -> c.frame(DATA, 0, 5, new byte[4])),
+                violation("HEADERS with an even id", PROTOCOL_ERROR, c -> c.request(2, END_STREAM, TestApi.ECHO)),
+                violation("RST_STREAM on an idle stream", PROTOCOL_ERROR, c -> c.number(RST_STREAM, 0, 7, 8)),
+                violation("WINDOW_UPDATE on an idle stream", PROTOCOL_ERROR, c -> c.number(WINDOW_UPDATE, 0, 7, 8)),
+                violation("WINDOW_UPDATE of 0", PROTOCOL_ERROR, c -> c.number(WINDOW_UPDATE, 0, 0, 0)),
+                violation("window overflow", FLOW_CONTROL_ERROR, c -> c.number(WINDOW_UPDATE, 0, 0, Integer.MAX_VALUE)),
+                violation("a frame too long", FRAME_SIZE_ERROR, c -> c.frame(DATA, 0, 1, new byte[16385])),
+                violation(
                         "SETTINGS of odd length",
                         FRAME_SIZE_ERROR,
                         c -> c.frame(RawConnection.SETTINGS, 0, 0, new byte[5])),
-                mistake(
+                violation(
                         "PUSH_PROMISE",
                         PROTOCOL_ERROR,
                         c -> c.frame(RawConnection.PUSH_PROMISE, END_HEADERS, 1, new byte[4])),
-                mistake(
+                violation(
                         "CONTINUATION alone",
                         PROTOCOL_ERROR,
                         c -> c.frame(RawConnection.CONTINUATION, 0, 1, new byte[4])),
-                mistake(
+                violation(
                         "headers that do not decompress",
                         COMPRESSION_ERROR,
                         c -> c.frame(
@@ -79,7 +79,7 @@ final class Http2ErrorsTest extends RawTest {
                                 (byte) 0xff,
                                 (byte) 0xff,
                                 (byte) 0x7f)),
-                mistake("empty DATA without end", ENHANCE_YOUR_CALM, c -> {
+                violation("empty DATA without end", ENHANCE_YOUR_CALM, c -> {
                     c.request(1, 0, TestApi.ECHO);
                     // Send the frames in one write, because the server may close the connection before it has read them
                     // all.
@@ -93,11 +93,11 @@ final class Http2ErrorsTest extends RawTest {
 
     @ParameterizedTest
     @MethodSource("connectionErrors")
-    void connectionErrorClosesOnlyItsConnection(int error, Mistake mistake) throws Exception {
+    void connectionErrorClosesOnlyItsConnection(int error, Violation violation) throws Exception {
         InetSocketAddress address = start();
         try (RawConnection bad = RawConnection.open(address);
                 RawConnection good = RawConnection.open(address)) {
-            mistake.make(bad);
+            violation.make(bad);
             bad.assertGoAway(error, "");
             assertThat(good.call(1, TestApi.ECHO, new byte[10]).status()).isEqualTo("0");
         }
@@ -105,32 +105,32 @@ final class Http2ErrorsTest extends RawTest {
 
     static Stream<Arguments> streamErrors() {
         return Stream.of(
-                mistake(
+                violation(
                         "more DATA after the end",
                         STREAM_CLOSED,
                         c -> c.request(1, END_STREAM, STREAM).frame(DATA, 0, 1, new byte[4])),
-                mistake(
+                violation(
                         "trailers after the end",
                         STREAM_CLOSED,
                         c -> c.request(1, END_STREAM, STREAM)
                                 .frame(HEADERS, END_HEADERS | END_STREAM, 1, fields("a", "b"))),
-                mistake(
+                violation(
                         "trailers without end",
                         PROTOCOL_ERROR,
                         c -> c.request(1, 0, STREAM).frame(HEADERS, END_HEADERS, 1, fields("a", "b"))),
-                mistake(
+                violation(
                         "stream window overflow",
                         FLOW_CONTROL_ERROR,
                         c -> c.request(1, 0, STREAM).number(WINDOW_UPDATE, 0, 1, Integer.MAX_VALUE)),
-                mistake(
+                violation(
                         "a repeated path",
                         PROTOCOL_ERROR,
                         c -> c.frame(HEADERS, END_HEADERS, 1, fields(":path", "/a/b", ":path", "/a/b"))),
-                mistake(
+                violation(
                         "headers above the limit",
                         PROTOCOL_ERROR,
                         c -> c.request(1, 0, STREAM, "token", "x".repeat(15_000))),
-                mistake(
+                violation(
                         "PRIORITY of wrong length",
                         FRAME_SIZE_ERROR,
                         c -> c.request(1, 0, STREAM).frame(PRIORITY, 0, 1, new byte[4])));
@@ -138,11 +138,11 @@ final class Http2ErrorsTest extends RawTest {
 
     @ParameterizedTest
     @MethodSource("streamErrors")
-    void streamErrorResetsOnlyTheStream(int error, Mistake mistake) throws Exception {
+    void streamErrorResetsOnlyTheStream(int error, Violation violation) throws Exception {
         config.put("max-header-list", "8KiB");
         record();
         try (RawConnection connection = RawConnection.open(start())) {
-            mistake.make(connection);
+            violation.make(connection);
             connection.assertReset(1, error);
             assertThat(connection.call(3, TestApi.ECHO, new byte[10]).status()).isEqualTo("0");
         }

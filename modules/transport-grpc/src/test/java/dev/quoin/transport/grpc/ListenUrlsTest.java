@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests listen URLs and the error messages for bind failures. */
 final class ListenUrlsTest extends RawTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private ClientTransport open(String url) {
         return harness().open(api, TransportHarness.LIMITS, URI.create(url));
@@ -72,7 +72,7 @@ final class ListenUrlsTest extends RawTest {
     @ValueSource(booleans = {true, false})
     void servesUnixSocketAndDeletesItsFileOnClose(boolean nativeIo) throws Exception {
         net.put("native-io", Boolean.toString(nativeIo));
-        Path socket = folder.resolve("quoin.sock");
+        Path socket = directory.resolve("quoin.sock");
         ClientTransport transport = open("unix://" + socket);
         assertThat(transport.start()).containsExactly(InetSocketAddress.createUnresolved(socket.toString(), 0));
         assertThat(firstBytes(socket)).isEqualTo("HTTP/1.1 400");
@@ -82,7 +82,7 @@ final class ListenUrlsTest extends RawTest {
 
     @Test
     void replacesStaleSocketFileButNotOneInUse() throws Exception {
-        Path socket = folder.resolve("left.sock");
+        Path socket = directory.resolve("left.sock");
         try (ServerSocketChannel other = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             other.bind(UnixDomainSocketAddress.of(socket));
             assertThatThrownBy(() -> open("unix://" + socket).start())
@@ -96,7 +96,7 @@ final class ListenUrlsTest extends RawTest {
 
     @Test
     void keepsFileThatIsNotASocket() throws Exception {
-        Path file = Files.writeString(folder.resolve("precious"), "data");
+        Path file = Files.writeString(directory.resolve("precious"), "data");
         assertThatThrownBy(() -> open("unix://" + file).start()).hasMessageContaining("address already in use");
         assertThat(file).hasContent("data");
     }
@@ -105,11 +105,11 @@ final class ListenUrlsTest extends RawTest {
     private static String firstBytes(Path socket) throws IOException {
         try (SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             client.write(ByteBuffer.wrap("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII)));
-            ByteBuffer answer = ByteBuffer.allocate(12);
-            while (answer.hasRemaining() && client.read(answer) >= 0) {
+            ByteBuffer response = ByteBuffer.allocate(12);
+            while (response.hasRemaining() && client.read(response) >= 0) {
                 Thread.onSpinWait();
             }
-            return new String(answer.array(), StandardCharsets.US_ASCII);
+            return new String(response.array(), StandardCharsets.US_ASCII);
         }
     }
 }

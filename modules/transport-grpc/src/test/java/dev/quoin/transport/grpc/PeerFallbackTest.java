@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the fallback for a proxy that forwards the agreement on plain framing but supports only HTTP/2. */
 final class PeerFallbackTest {
     private static final Duration IDLE = Duration.ofMinutes(1);
-    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(30);
+    private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(30);
 
     private final BlockingQueue<String> seen = new LinkedBlockingQueue<>();
 
@@ -46,13 +46,13 @@ final class PeerFallbackTest {
             member.transport.setPeer(2, List.of(TestMember.url((InetSocketAddress) proxy.localAddress())));
             long begin = System.nanoTime();
             while (!member.transport.send(2, Lane.BULK, List.of("x".getBytes(StandardCharsets.UTF_8)))) {
-                assertThat(System.nanoTime() - begin).isLessThan(PATIENCE);
+                assertThat(System.nanoTime() - begin).isLessThan(TIMEOUT);
                 Thread.onSpinWait();
             }
-            String first = seen.poll(PATIENCE, TimeUnit.NANOSECONDS);
+            String first = seen.poll(TIMEOUT, TimeUnit.NANOSECONDS);
             while (!"a message".equals(first)) {
                 assertThat(first).isNotNull();
-                first = seen.poll(PATIENCE, TimeUnit.NANOSECONDS);
+                first = seen.poll(TIMEOUT, TimeUnit.NANOSECONDS);
             }
         }
     }
@@ -75,9 +75,9 @@ final class PeerFallbackTest {
         @Override
         public void channelRead(ChannelHandlerContext context, Object frame) {
             if (frame instanceof Http2HeadersFrame headers) {
-                var answer = Grpc.accepted();
+                var response = Grpc.accepted();
                 context.writeAndFlush(
-                        new DefaultHttp2HeadersFrame(Grpc.isPlain(headers.headers()) ? Grpc.setPlain(answer) : answer));
+                        new DefaultHttp2HeadersFrame(Grpc.isPlain(headers.headers()) ? Grpc.setPlain(response) : response));
             } else if (frame instanceof Http2DataFrame) {
                 seen.add("a message");
             }

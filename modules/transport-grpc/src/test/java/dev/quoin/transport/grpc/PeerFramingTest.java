@@ -43,8 +43,8 @@ final class PeerFramingTest {
         // Half of a frame arrives with the handshake, and the other half after the response.
         greet(Arrays.copyOf(ping, 12));
         other.bytes(joined(Arrays.copyOfRange(ping, 12, ping.length), marker(), message("one"), PING, message("two")));
-        assertThat(member.told.next()).isEqualTo("2 says one");
-        assertThat(member.told.next()).isEqualTo("2 says two");
+        assertThat(member.events.next()).isEqualTo("2 says one");
+        assertThat(member.events.next()).isEqualTo("2 says two");
         other.bytes(LAST);
         // No HTTP/2 bytes followed the headers.
         assertThat(other.readAll()).isEqualTo(ANSWER);
@@ -56,8 +56,8 @@ final class PeerFramingTest {
         for (byte one : joined(marker(), message("slowly"), message(""))) {
             other.bytes(new byte[] {one});
         }
-        assertThat(member.told.next()).isEqualTo("2 says slowly");
-        assertThat(member.told.next()).isEqualTo("2 says ");
+        assertThat(member.events.next()).isEqualTo("2 says slowly");
+        assertThat(member.events.next()).isEqualTo("2 says ");
     }
 
     @Test
@@ -70,12 +70,12 @@ final class PeerFramingTest {
     @Test
     void otherStreamsOfTheConnectionEnd() throws Exception {
         other.request(1, 0, "/quoin.peer.v1.Peer/Snapshot", GREETING).frame(RawConnection.DATA, 0, 1, message("head"));
-        assertThat(member.told.next()).isEqualTo("a snapshot begins");
+        assertThat(member.events.next()).isEqualTo("a snapshot begins");
         assertThat(other.headers(other.await(RawConnection.HEADERS))).doesNotContainKey("quoin-framing");
         greet();
-        assertThat(member.told.next()).isEqualTo("it breaks");
+        assertThat(member.events.next()).isEqualTo("it breaks");
         other.bytes(joined(marker(), message("alone")));
-        assertThat(member.told.next()).isEqualTo("2 says alone");
+        assertThat(member.events.next()).isEqualTo("2 says alone");
     }
 
     /** Completes a handshake that offers plain framing, and sends extra bytes right after the request. */

@@ -41,7 +41,7 @@ final class PeerQuestionTest {
             CompletableFuture<Reason> failure = new CompletableFuture<>();
             Completion<byte[]> done = new Completion<>() {
                 @Override
-                public void done(byte[] answer) {
+                public void done(byte[] response) {
                     failure.completeExceptionally(new AssertionError("a response"));
                 }
 

@@ -36,7 +36,7 @@ final class RawConnection implements AutoCloseable {
     static final int END_HEADERS = 4;
     static final int PADDED = 8;
 
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     private final Socket socket;
     private final DataInputStream in;
@@ -83,7 +83,7 @@ final class RawConnection implements AutoCloseable {
         socket.setReceiveBufferSize(65536);
         socket.connect(address);
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         in = new DataInputStream(socket.getInputStream());
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Records the events of one streaming call in order. */
 final class Recorder implements CallListener {
-    private static final int PATIENCE_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
 
     private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
@@ -22,13 +22,13 @@ final class Recorder implements CallListener {
     }
 
     Call call() throws InterruptedException {
-        Call call = calls.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Call call = calls.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(call).as("a call").isNotNull();
         return call;
     }
 
     Object next() throws InterruptedException {
-        Object event = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Object event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(event).as("an event").isNotNull();
         return event;
     }

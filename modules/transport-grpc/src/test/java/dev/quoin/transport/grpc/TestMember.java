@@ -17,7 +17,7 @@ import java.util.Map;
 final class TestMember implements AutoCloseable {
     static final int MAX_MESSAGE_BYTES = 1000;
 
-    final ToldPeer told = new ToldPeer();
+    final RecordingPeerHandler events = new RecordingPeerHandler();
     final PeerTransport transport;
     final InetSocketAddress address;
 
@@ -31,7 +31,7 @@ final class TestMember implements AutoCloseable {
                 provider.configSpec().read(Map.of()),
                 new PeerTransportContext(
                         SimHost.alone(1), new MemberIdentity(0xc1, 1), urls, urls, new ClearText(), MAX_MESSAGE_BYTES));
-        transport.start(told);
+        transport.start(events);
     }
 
     static URI url(InetSocketAddress address) {

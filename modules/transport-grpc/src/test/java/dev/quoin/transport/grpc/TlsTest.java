@@ -66,7 +66,7 @@ final class TlsTest {
     private static final Map<String, KeyPair> MADE = new HashMap<>();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final CompletableFuture<Call> seen = new CompletableFuture<>();
     private Map<String, String> net = Map.of();
@@ -104,7 +104,7 @@ final class TlsTest {
     }
 
     private KeyPair newKeyPair(String name, String curve) throws Exception {
-        Path file = folder.resolve(name + ".p12");
+        Path file = directory.resolve(name + ".p12");
         String keytool =
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         Process made = new ProcessBuilder(

@@ -20,7 +20,7 @@ abstract class CallEvents extends ServerCall.Listener<ByteBuffer> {
     abstract void begin();
 
     /** Notifies the handler that its call was canceled. */
-    abstract void told();
+    abstract void notifyCancelled();
 
     final void guard(Runnable handler) {
         try {
@@ -57,10 +57,10 @@ abstract class CallEvents extends ServerCall.Listener<ByteBuffer> {
     @Override
     public final void onCancel() {
         if (!call.isCancelled()) {
-            boolean tell = !call.isEnded();
+            boolean notifyHandler = !call.isEnded();
             call.cancelled();
-            if (tell) {
-                told();
+            if (notifyHandler) {
+                notifyCancelled();
             }
         }
     }

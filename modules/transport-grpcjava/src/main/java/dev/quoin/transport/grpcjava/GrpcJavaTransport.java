@@ -67,7 +67,7 @@ final class GrpcJavaTransport implements ClientTransport {
                 .directExecutor()
                 .fallbackHandlerRegistry(methods)
                 .addTransportFilter(new ConnectedClient.Greeter(context.authenticator()))
-                .addStreamTracerFactory(new Course.Watcher());
+                .addStreamTracerFactory(new CallTracer.Watcher());
         if (address.listen().tls()) {
             builder.sslContext(tls(address));
         }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JavaCall implements Call {
     private final ServerCall<ByteBuffer, List<ByteBuffer>> call;
-    private final Course course = Course.current();
+    private final CallTracer course = CallTracer.current();
     private final EventLoop loop = Loops.current();
     private final Head head;
     private @Nullable Future<?> alarm;
@@ -145,22 +145,22 @@ final class JavaCall implements Call {
     }
 
     /** Ends the call at its deadline, unless it has ended. */
-    void watchDeadline(Runnable told) {
+    void watchDeadline(Runnable onCancelled) {
         long deadline = head.deadline();
         if (deadline != Long.MAX_VALUE) {
-            Runnable end = () -> endFromOutside(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded", told);
+            Runnable end = () -> endFromOutside(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded", onCancelled);
             alarm = loop.schedule(end, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
     }
 
     /** Ends a call that its handler has not ended, and notifies the handler. */
-    void endFromOutside(StatusCode code, String message, Runnable told) {
+    void endFromOutside(StatusCode code, String message, Runnable onCancelled) {
         synchronized (this) {
             if (ended || cancelled) {
                 return;
             }
             finish(code, message);
-            told.run();
+            onCancelled.run();
         }
     }
 

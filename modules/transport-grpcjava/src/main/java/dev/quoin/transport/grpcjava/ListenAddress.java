@@ -28,7 +28,7 @@ record ListenAddress(ListenUrl listen) {
     SocketAddress resolve() {
         if (listen.unix()) {
             Path path = Path.of(listen.path());
-            if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && (isAnswered(path) || !delete(path))) {
+            if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && (acceptsConnections(path) || !delete(path))) {
                 throw failure(new BindException("address already in use"));
             }
             return UnixDomainSocketAddress.of(path);
@@ -40,10 +40,10 @@ record ListenAddress(ListenUrl listen) {
         return address;
     }
 
-    private static boolean isAnswered(Path path) {
+    private static boolean acceptsConnections(Path path) {
         try (SocketChannel probe = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             return probe.connect(UnixDomainSocketAddress.of(path));
-        } catch (IOException nobodyAnswers) {
+        } catch (IOException refused) {
             return false;
         }
     }

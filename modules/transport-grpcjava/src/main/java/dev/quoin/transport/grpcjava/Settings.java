@@ -12,7 +12,7 @@ record Settings(ConfigValues values) {
     /** The cap on open calls per connection. More is an attack or a bug. */
     private static final int MAX_CALLS = 65_536;
 
-    private static final String MOST = "2147483647";
+    private static final String MAX_VALUE = "2147483647";
     private static final String LOOPS = "event-loops";
     private static final String WINDOW = "stream-window";
     private static final String MAX_HEADERS = "max-header-list";
@@ -21,8 +21,8 @@ record Settings(ConfigValues values) {
     static ConfigSpec spec() {
         return ConfigSpec.builder()
                 .key(LOOPS, ConfigType.INTEGER, "0", "Number of I/O threads; 0 for one per processor.", "0", "1024")
-                .key(WINDOW, ConfigType.BYTES, "1MiB", "HTTP/2 receive window per stream.", "65535", MOST)
-                .key(MAX_HEADERS, ConfigType.BYTES, "256KiB", "Maximum size of the request headers.", "1024", MOST)
+                .key(WINDOW, ConfigType.BYTES, "1MiB", "HTTP/2 receive window per stream.", "65535", MAX_VALUE)
+                .key(MAX_HEADERS, ConfigType.BYTES, "256KiB", "Maximum size of the request headers.", "1024", MAX_VALUE)
                 .key(HANDSHAKE, ConfigType.DURATION, "10s", "Timeout for the TLS and HTTP/2 handshakes together.", "1ms", "1h")
                 .build();
     }

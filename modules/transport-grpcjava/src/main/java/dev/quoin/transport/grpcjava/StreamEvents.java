@@ -59,7 +59,7 @@ final class StreamEvents extends CallEvents {
     }
 
     @Override
-    void told() {
+    void notifyCancelled() {
         tell(CallListener::onCancel);
     }
 

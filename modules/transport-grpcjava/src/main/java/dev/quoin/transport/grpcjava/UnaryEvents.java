@@ -32,7 +32,7 @@ final class UnaryEvents extends CallEvents {
     }
 
     @Override
-    void told() {
+    void notifyCancelled() {
         // A unary handler polls for cancellation.
     }
 }

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeoutException;
 
 /** A test client based on grpc-java. */
 final class GrpcTestClient implements TransportClient {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final ManagedChannel channel;
 
@@ -129,7 +129,7 @@ final class GrpcTestClient implements TransportClient {
         @Override
         public byte[] read() throws InterruptedException {
             call.request(1);
-            byte[] message = messages.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            byte[] message = messages.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (message == null) {
                 throw new AssertionError("received neither a message nor a final status");
             }
@@ -145,7 +145,7 @@ final class GrpcTestClient implements TransportClient {
             try {
                 // grpc-java completes a unary call only after its message has been requested.
                 call.request(1);
-                return outcome.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                return outcome.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 throw new AssertionError("the call did not end", e);
             }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests binding and the handshake timeout. */
 final class ListeningTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static ClientTransport open(URI url, Map<String, String> settings) {
         return new GrpcJavaTransportProvider()
@@ -49,7 +49,7 @@ final class ListeningTest {
 
     @Test
     void socketFileExistsOnlyWhileListening() throws Exception {
-        Path file = folder.resolve("a.sock");
+        Path file = directory.resolve("a.sock");
         URI url = URI.create("unix://" + file);
         try (ClientTransport first = open(url, Map.of())) {
             assertThat(first.start()).containsExactly(InetSocketAddress.createUnresolved(file.toString(), 0));

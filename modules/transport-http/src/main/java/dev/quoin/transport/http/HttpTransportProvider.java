@@ -28,6 +28,6 @@ public class HttpTransportProvider implements ConnectionProtocolProvider {
     @Override
     public ConnectionProtocol protocol(ConfigValues config, ClientTransportContext context) {
         HttpOptions options = HttpOptions.of(config);
-        return new HttpProtocol(options, new FrontDoor(options, context));
+        return new HttpProtocol(options, new RequestRouter(options, context));
     }
 }

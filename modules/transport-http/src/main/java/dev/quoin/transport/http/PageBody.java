@@ -11,16 +11,16 @@ import java.util.List;
 /** Collects the request body for a page that accepts one, then serves the page. */
 final class PageBody implements RequestBody {
     private final Exchange exchange;
-    private final PageAnswer answer;
+    private final PageResponder response;
     private final HeldMemory.Share held;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private final List<Runnable> whenGone = new ArrayList<>();
     private boolean refused;
     private boolean gone;
 
-    PageBody(PageAnswer answer, HeldMemory.Share held) {
-        this.exchange = answer.exchange();
-        this.answer = answer;
+    PageBody(PageResponder response, HeldMemory.Share held) {
+        this.exchange = response.exchange();
+        this.response = response;
         this.held = held;
     }
 
@@ -30,7 +30,7 @@ final class PageBody implements RequestBody {
             return;
         }
         int size = body.size() + bytes.readableBytes();
-        if (size > answer.handler().maxBodyBytes()) {
+        if (size > response.handler().maxBodyBytes()) {
             refuse(413, "http: request body too large");
         } else if (!held.hold(size)) {
             refuse(503, "etcdserver: too many requests");
@@ -51,7 +51,7 @@ final class PageBody implements RequestBody {
     public void end() {
         if (!refused) {
             held.hold(0);
-            answer.serve(body.toByteArray(), this::whenGone);
+            response.serve(body.toByteArray(), this::whenGone);
         }
     }
 

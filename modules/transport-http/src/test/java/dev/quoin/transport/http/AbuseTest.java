@@ -32,8 +32,8 @@ final class AbuseTest extends HttpTest {
         start();
     }
 
-    private static String status(String answer) {
-        return answer.isEmpty() ? "" : answer.substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length());
+    private static String status(String response) {
+        return response.isEmpty() ? "" : response.substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length());
     }
 
     @Test
@@ -197,11 +197,11 @@ final class AbuseTest extends HttpTest {
     void respondsToPipelinedRequestsInOrder() throws Exception {
         serve();
         String range = "POST /v3/kv/range HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n{}";
-        String answers =
+        String responses =
                 raw((range + "GET /page HTTP/1.1\r\nHost: x\r\n\r\n").repeat(20) + "GET /none HTTP/1.1\r\n" + CLOSE);
-        assertThat(answers.split("HTTP/1.1 200", -1)).hasSize(41);
-        assertThat(answers.split("a page", -1)).hasSize(21);
-        assertThat(answers).endsWith("404 page not found\n");
+        assertThat(responses.split("HTTP/1.1 200", -1)).hasSize(41);
+        assertThat(responses.split("a page", -1)).hasSize(21);
+        assertThat(responses).endsWith("404 page not found\n");
     }
 
     @Test
@@ -209,21 +209,21 @@ final class AbuseTest extends HttpTest {
         serve();
         String refused =
                 "POST /none HTTP/1.1\r\nHost: x\r\nContent-Length: 30\r\n\r\nGET /page HTTP/1.1\r\nHost: x\r\n\r\n";
-        String answers = raw(refused.substring(0, refused.length()) + "GET /page HTTP/1.1\r\n" + CLOSE);
-        assertThat(answers.split("HTTP/1.1 ", -1)).hasSize(3);
-        assertThat(answers).contains("404 page not found").endsWith("a page");
+        String responses = raw(refused.substring(0, refused.length()) + "GET /page HTTP/1.1\r\n" + CLOSE);
+        assertThat(responses.split("HTTP/1.1 ", -1)).hasSize(3);
+        assertThat(responses).contains("404 page not found").endsWith("a page");
     }
 
     @Test
     void supportsExpectContinue() throws Exception {
         serve();
-        HttpResponse<String> answer = client.send(
+        HttpResponse<String> response = client.send(
                 request("/v3/kv/range")
                         .expectContinue(true)
                         .POST(HttpRequest.BodyPublishers.ofString("{}"))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
-        assertThat(answer.body()).isEqualTo("{}");
+        assertThat(response.body()).isEqualTo("{}");
     }
 
     @Test

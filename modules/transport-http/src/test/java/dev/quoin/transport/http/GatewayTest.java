@@ -54,10 +54,10 @@ final class GatewayTest extends HttpTest {
                         .setValue(ByteString.copyFrom(new byte[] {-1, -2})))
                 .setCount(1)
                 .build());
-        HttpResponse<String> answer = post("/v3/kv/range", "{\"key\":\"Zm9v\"}");
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.headers().firstValue("content-type")).contains("application/json");
-        assertThat(answer.body())
+        HttpResponse<String> response = post("/v3/kv/range", "{\"key\":\"Zm9v\"}");
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.headers().firstValue("content-type")).contains("application/json");
+        assertThat(response.body())
                 .isEqualTo("{\"header\":{\"cluster_id\":\"18446744073709551615\",\"revision\":\"7\"},"
                         + "\"kvs\":[{\"key\":\"Zm9v\",\"value\":\"//4=\"}],\"count\":\"1\"}");
     }
@@ -110,9 +110,9 @@ final class GatewayTest extends HttpTest {
             })
     void refusesInvalidRequestJson(String json, String message) throws Exception {
         serveRange(RangeResponse.getDefaultInstance());
-        HttpResponse<String> answer = post("/v3/kv/range", json.replace('\'', '"'));
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).isEqualTo("{\"code\":3,\"message\":\"" + message + "\"}");
+        HttpResponse<String> response = post("/v3/kv/range", json.replace('\'', '"'));
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).isEqualTo("{\"code\":3,\"message\":\"" + message + "\"}");
     }
 
     @Test
@@ -123,8 +123,8 @@ final class GatewayTest extends HttpTest {
                         ByteBuffer.wrap(TxnResponse.getDefaultInstance().toByteArray())));
         start();
         String deep = "{\"success\":[{\"request_txn\":".repeat(2000) + "{}" + "}]}".repeat(2000);
-        HttpResponse<String> answer = post("/v3/kv/txn", deep);
-        assertThat(answer.statusCode()).isEqualTo(400);
+        HttpResponse<String> response = post("/v3/kv/txn", deep);
+        assertThat(response.statusCode()).isEqualTo(400);
         assertThat(TxnRequest.getDefaultInstance().getSuccessCount()).isZero();
     }
 
@@ -141,9 +141,9 @@ final class GatewayTest extends HttpTest {
     void failuresHaveCodeMessageAndStatus(StatusCode code, int status, int number) throws Exception {
         api.unary(RANGE, (call, request) -> call.fail(code, "etcdserver: \"no\" \u00e9"));
         start();
-        HttpResponse<String> answer = post("/v3/kv/range", "{}");
-        assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(answer.body()).isEqualTo("{\"code\":" + number + ",\"message\":\"etcdserver: \\\"no\\\" \u00e9\"}");
+        HttpResponse<String> response = post("/v3/kv/range", "{}");
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(response.body()).isEqualTo("{\"code\":" + number + ",\"message\":\"etcdserver: \\\"no\\\" \u00e9\"}");
     }
 
     @Test
@@ -163,14 +163,14 @@ final class GatewayTest extends HttpTest {
         CompletableFuture<Call> taken = new CompletableFuture<>();
         api.unary(RANGE, (call, request) -> taken.complete(call));
         start();
-        HttpResponse<String> answer = client.send(
+        HttpResponse<String> response = client.send(
                 request("/v3/kv/range")
                         .header("Grpc-Timeout", "50m")
                         .POST(java.net.http.HttpRequest.BodyPublishers.ofString("{}"))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
-        assertThat(answer.statusCode()).isEqualTo(504);
-        assertThat(answer.body()).isEqualTo("{\"code\":4,\"message\":\"context deadline exceeded\"}");
+        assertThat(response.statusCode()).isEqualTo(504);
+        assertThat(response.body()).isEqualTo("{\"code\":4,\"message\":\"context deadline exceeded\"}");
         assertThat(taken.get(60, TimeUnit.SECONDS).isCancelled()).isTrue();
     }
 

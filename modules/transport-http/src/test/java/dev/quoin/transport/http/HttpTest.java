@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 abstract class HttpTest {
     static final TransportLimits LIMITS =
             new TransportLimits(1 << 20, 1000, Duration.ofSeconds(5), Duration.ofHours(2), Duration.ofSeconds(20));
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     final Map<String, String> config = new HashMap<>();
     final TestApi api = new TestApi();
@@ -59,7 +59,7 @@ abstract class HttpTest {
     /** Starts the server. Register the methods first. */
     void start() {
         HttpTransportProvider provider = new HttpTransportProvider();
-        Pages pages = path -> path.equals("/page") ? (request, answer) -> answer.accept(Page.text("a page")) : null;
+        Pages pages = path -> path.equals("/page") ? (request, response) -> response.accept(Page.text("a page")) : null;
         transport = provider.open(
                 provider.configSpec().read(config),
                 new ClientTransportContext(
@@ -84,7 +84,7 @@ abstract class HttpTest {
     }
 
     HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(url(path)).timeout(PATIENCE);
+        return HttpRequest.newBuilder(url(path)).timeout(TIMEOUT);
     }
 
     HttpResponse<String> post(String path, String body) throws IOException, InterruptedException {
@@ -99,7 +99,7 @@ abstract class HttpTest {
 
     Socket connect() throws IOException {
         Socket socket = new Socket(address.getAddress(), address.getPort());
-        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         return socket;
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 final class StreamsTest extends HttpTest {
     private static final String KEEP_ALIVE = "/etcdserverpb.Lease/LeaseKeepAlive";
     private static final String SNAPSHOT = "/etcdserverpb.Maintenance/Snapshot";
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final CompletableFuture<Call> opened = new CompletableFuture<>();
@@ -102,16 +102,16 @@ final class StreamsTest extends HttpTest {
     }
 
     private String event() throws InterruptedException {
-        return events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     @Test
     void eachResponseIsALine() throws Exception {
         serveKeepAlive();
-        HttpResponse<String> answer = post("/v3/lease/keepalive", "{\"ID\":1}\n {\"ID\":\"2\"}{\"ID\":3}");
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.headers().firstValue("transfer-encoding")).contains("chunked");
-        assertThat(answer.body())
+        HttpResponse<String> response = post("/v3/lease/keepalive", "{\"ID\":1}\n {\"ID\":\"2\"}{\"ID\":3}");
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.headers().firstValue("transfer-encoding")).contains("chunked");
+        assertThat(response.body())
                 .isEqualTo("{\"result\":{\"ID\":\"1\"}}\n{\"result\":{\"ID\":\"2\"}}\n{\"result\":{\"ID\":\"3\"}}\n");
         assertThat(List.of(event(), event(), event(), event())).containsExactly("id 1", "id 2", "id 3", "half-close");
     }
@@ -126,9 +126,9 @@ final class StreamsTest extends HttpTest {
     @Test
     void refusesMalformedRequest() throws Exception {
         serveKeepAlive();
-        HttpResponse<String> answer = post("/v3/lease/keepalive", "zzz");
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body())
+        HttpResponse<String> response = post("/v3/lease/keepalive", "zzz");
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body())
                 .isEqualTo(
                         "{\"error\":{\"code\":3,\"message\":\"Failed to decode request: invalid character 'z' looking for beginning of value\"}}\n");
         assertThat(event()).isEqualTo("cancel");
@@ -167,7 +167,7 @@ final class StreamsTest extends HttpTest {
             return new Endless();
         });
         start();
-        byte[] piece = SnapshotResponse.newBuilder()
+        byte[] chunk = SnapshotResponse.newBuilder()
                 .setBlob(ByteString.copyFrom(new byte[64 << 10]))
                 .build()
                 .toByteArray();
@@ -175,10 +175,10 @@ final class StreamsTest extends HttpTest {
             socket.getOutputStream()
                     .write("POST /v3/maintenance/snapshot HTTP/1.1\r\nHost: x\r\n\r\n"
                             .getBytes(StandardCharsets.US_ASCII));
-            Call streaming = call.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            Call streaming = call.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             int sent = 0;
             while (streaming.isReady()) {
-                streaming.send(ByteBuffer.wrap(piece));
+                streaming.send(ByteBuffer.wrap(chunk));
                 sent++;
                 assertThat(sent).isLessThan(10_000);
             }
@@ -196,16 +196,16 @@ final class StreamsTest extends HttpTest {
                 .buildAsync(
                         URI.create(url("/v3/lease/keepalive").toString().replace("http:", "ws:")),
                         new Messages(messages))
-                .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        socket.sendText("{\"ID\":1}", true).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        assertThat(messages.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo("{\"result\":{\"ID\":\"1\"}}");
-        socket.sendText("{\"ID\"", false).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        socket.sendText(":99}", true).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        assertThat(messages.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo("{\"result\":{\"ID\":\"99\"}}");
-        assertThat(messages.poll(PATIENCE_SECONDS, TimeUnit.SECONDS))
+                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        socket.sendText("{\"ID\":1}", true).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        assertThat(messages.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo("{\"result\":{\"ID\":\"1\"}}");
+        socket.sendText("{\"ID\"", false).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        socket.sendText(":99}", true).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        assertThat(messages.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo("{\"result\":{\"ID\":\"99\"}}");
+        assertThat(messages.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .isEqualTo("{\"error\":{\"code\":5,\"message\":\"no 99\"}}");
-        assertThat(messages.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo("close 1000");
-        assertThat(opened.get(PATIENCE_SECONDS, TimeUnit.SECONDS).identity().name())
+        assertThat(messages.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo("close 1000");
+        assertThat(opened.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).identity().name())
                 .isEqualTo("token.7");
     }
 
@@ -216,8 +216,8 @@ final class StreamsTest extends HttpTest {
                 .buildAsync(
                         URI.create(url("/v3/lease/keepalive").toString().replace("http:", "ws:")),
                         new Messages(new LinkedBlockingQueue<>()))
-                .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        opened.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        opened.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         socket.abort();
         assertThat(event()).isEqualTo("cancel");
     }

@@ -58,7 +58,7 @@ final class TwoProtocolsTest {
             RangeResponse.newBuilder().setCount(5).build();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private SharedTransport transport;
     private X509Certificate certificate;
@@ -102,7 +102,7 @@ final class TwoProtocolsTest {
                 api,
                 authenticator,
                 HttpTest.LIMITS,
-                path -> (request, answer) -> answer.accept(Page.text("page " + path)));
+                path -> (request, response) -> response.accept(Page.text("page " + path)));
         List<ConnectionProtocolProvider> chosen = List.of(providers);
         transport = new SharedTransport(
                 NetOptions.defaults(),
@@ -118,7 +118,7 @@ final class TwoProtocolsTest {
     }
 
     private void makeCertificate() throws Exception {
-        Path file = folder.resolve("server.p12");
+        Path file = directory.resolve("server.p12");
         String keytool =
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         Process made = new ProcessBuilder(

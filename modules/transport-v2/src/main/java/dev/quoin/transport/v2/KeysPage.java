@@ -5,7 +5,7 @@ import dev.quoin.api.transport.PageRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
-import dev.quoin.transport.v2.answer.Answers;
+import dev.quoin.transport.v2.answer.V2Responses;
 import dev.quoin.transport.v2.answer.Event;
 import dev.quoin.transport.v2.answer.V2Error;
 import dev.quoin.transport.v2.api.Api;
@@ -13,13 +13,13 @@ import dev.quoin.transport.v2.tree.Changes;
 import dev.quoin.transport.v2.tree.Paths;
 import dev.quoin.transport.v2.tree.Tree;
 import dev.quoin.transport.v2.tree.Watching;
-import dev.quoin.transport.v2.tree.Wish;
+import dev.quoin.transport.v2.tree.WriteRequest;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /v2/keys}. Validates the form fields in etcd's order, and executes the request. */
-final class KeysPage implements V2Pages.Answering {
+final class KeysPage implements V2Pages.BlockingHandler {
     private static final List<String> FLAGS =
             List.of("recursive", "sorted", "wait", "dir", "quorum", "stream", "noValueOnSuccess");
 
@@ -37,22 +37,22 @@ final class KeysPage implements V2Pages.Answering {
     }
 
     @Override
-    public Page answer(PageRequest request, String rest, Api api) {
+    public Page response(PageRequest request, String rest, Api api) {
         String path = rest.endsWith("/") ? rest.substring(0, rest.length() - 1) : rest;
         Form form = new Form(request);
-        Wish wish = wish(request.method(), path.isEmpty() ? "/" : path, form);
+        WriteRequest writeRequest = writeRequest(request.method(), path.isEmpty() ? "/" : path, form);
         boolean bare = form.flag("noValueOnSuccess");
         return switch (request.method()) {
-            case "GET", "HEAD" -> get(api, wish, form);
-            case "PUT" -> page(api, action(wish), bare, () -> changes.put(api, wish));
-            case "POST" -> page(api, "create", bare, () -> changes.append(api, wish));
+            case "GET", "HEAD" -> get(api, writeRequest, form);
+            case "PUT" -> page(api, action(writeRequest), bare, () -> changes.put(api, writeRequest));
+            case "POST" -> page(api, "create", bare, () -> changes.append(api, writeRequest));
             case "DELETE" ->
-                page(api, wish.compares() ? "compareAndDelete" : "delete", false, () -> changes.delete(api, wish));
+                page(api, writeRequest.compares() ? "compareAndDelete" : "delete", false, () -> changes.delete(api, writeRequest));
             default -> Page.onlyAllowed("HEAD,GET,PUT,POST,DELETE");
         };
     }
 
-    private static Wish wish(String method, String path, Form form) {
+    private static WriteRequest writeRequest(String method, String path, Form form) {
         long prevIndex = form.number("prevIndex", V2Error.INDEX_NOT_A_NUMBER);
         form.number("waitIndex", V2Error.INDEX_NOT_A_NUMBER);
         FLAGS.forEach(form::flag);
@@ -65,7 +65,7 @@ final class KeysPage implements V2Pages.Answering {
         Long ttl = form.text("ttl").isEmpty() ? null : Long.valueOf(form.number("ttl", V2Error.TTL_NOT_A_NUMBER));
         Boolean exists =
                 form.has("prevExist") ? Boolean.valueOf(form.flag("prevExist", "invalid value for prevExist")) : null;
-        return new Wish(
+        return new WriteRequest(
                 path,
                 form.text("value"),
                 form.flag("dir"),
@@ -88,9 +88,9 @@ final class KeysPage implements V2Pages.Answering {
         return refresh;
     }
 
-    private Page get(Api api, Wish wish, Form form) {
+    private Page get(Api api, WriteRequest writeRequest, Form form) {
         if (!form.flag("wait")) {
-            return page(api, "get", false, () -> tree.get(api, wish.path(), wish.recursive(), form.flag("quorum")));
+            return page(api, "get", false, () -> tree.get(api, writeRequest.path(), writeRequest.recursive(), form.flag("quorum")));
         }
         if (form.flag("stream")) {
             throw V2Error.request(V2Error.INVALID_FIELD, "\"stream\" is not supported: repeat the request with \"waitIndex\"");
@@ -98,19 +98,19 @@ final class KeysPage implements V2Pages.Answering {
         counts.watching(1);
         try {
             long since = form.number("waitIndex", V2Error.INDEX_NOT_A_NUMBER);
-            Event event = watching.next(api, wish.path(), wish.recursive(), since);
-            Answers.Raft raft = raft(api);
-            return event == null ? Answers.nothing(since, raft) : Answers.watched(event, raft);
+            Event event = watching.next(api, writeRequest.path(), writeRequest.recursive(), since);
+            V2Responses.Raft raft = raft(api);
+            return event == null ? V2Responses.nothing(since, raft) : V2Responses.watched(event, raft);
         } finally {
             counts.watching(-1);
         }
     }
 
-    private static String action(Wish wish) {
-        Boolean exists = wish.prevExist();
+    private static String action(WriteRequest writeRequest) {
+        Boolean exists = writeRequest.prevExist();
         return exists != null && !exists
                 ? "create"
-                : wish.compares() ? "compareAndSwap" : exists == null ? "set" : "update";
+                : writeRequest.compares() ? "compareAndSwap" : exists == null ? "set" : "update";
     }
 
     private Page page(Api api, String action, boolean bare, Supplier<Event> work) {
@@ -118,17 +118,17 @@ final class KeysPage implements V2Pages.Answering {
         try {
             Event event = work.get();
             succeeded = true;
-            return Answers.event(event, raft(api), bare);
+            return V2Responses.event(event, raft(api), bare);
         } finally {
             counts.count(action, succeeded);
         }
     }
 
     /** Returns the Raft index and term. They need not be exact, but clients expect the headers. */
-    private static Answers.Raft raft(Api api) {
+    private static V2Responses.Raft raft(Api api) {
         StatusResponse status =
                 api.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance(), StatusResponse.class);
-        return new Answers.Raft(
+        return new V2Responses.Raft(
                 Long.toHexString(status.getHeader().getClusterId()), status.getRaftIndex(), status.getRaftTerm());
     }
 }

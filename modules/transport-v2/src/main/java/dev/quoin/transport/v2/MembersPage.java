@@ -18,7 +18,7 @@ import dev.quoin.protocol.rpc.MemberRemoveRequest;
 import dev.quoin.protocol.rpc.MemberUpdateRequest;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
-import dev.quoin.transport.v2.answer.Answers;
+import dev.quoin.transport.v2.answer.V2Responses;
 import dev.quoin.transport.v2.api.Api;
 import dev.quoin.transport.v2.api.ApiException;
 import java.nio.charset.StandardCharsets;
@@ -28,11 +28,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /v2/members} and {@code /v2/machines}, which list and change the cluster membership. */
-final class MembersPage implements V2Pages.Answering {
+final class MembersPage implements V2Pages.BlockingHandler {
     private static final String JSON = "application/json";
 
     @Override
-    public Page answer(PageRequest request, String rest, Api api) {
+    public Page response(PageRequest request, String rest, Api api) {
         String id = rest.startsWith("/") ? rest.substring(1) : rest;
         try {
             return switch (request.method()) {
@@ -43,10 +43,10 @@ final class MembersPage implements V2Pages.Answering {
             };
         } catch (ApiException e) {
             if (e.text().equals("etcdserver: member not found")) {
-                return Answers.refusal(404, "No such member: " + id);
+                return V2Responses.refusal(404, "No such member: " + id);
             }
             if (e.text().contains("already exist")) {
-                return Answers.refusal(409, e.text());
+                return V2Responses.refusal(409, e.text());
             }
             throw e;
         }
@@ -78,17 +78,17 @@ final class MembersPage implements V2Pages.Answering {
             members(api).forEach(member -> all.add(json(member)));
             JsonObject body = new JsonObject();
             body.add("members", all);
-            return Answers.json(200, body);
+            return V2Responses.json(200, body);
         }
         if (!which.equals("leader")) {
-            return Answers.refusal(404, "Not found");
+            return V2Responses.refusal(404, "Not found");
         }
         long leader = status(api).getLeader();
         return members(api).stream()
                 .filter(member -> member.getID() == leader)
                 .findFirst()
-                .map(member -> Answers.json(200, json(member)))
-                .orElseGet(() -> Answers.refusal(503, "During election"));
+                .map(member -> V2Responses.json(200, json(member)))
+                .orElseGet(() -> V2Responses.refusal(503, "During election"));
     }
 
     private static JsonObject json(Member member) {
@@ -109,17 +109,17 @@ final class MembersPage implements V2Pages.Answering {
     private static Page add(PageRequest request, Api api) {
         String type = String.valueOf(request.headers().apply("content-type"));
         if (!type.startsWith(JSON)) {
-            return Answers.refusal(415, "Bad Content-Type " + type + ", accept application/json");
+            return V2Responses.refusal(415, "Bad Content-Type " + type + ", accept application/json");
         }
         List<String> urls = peerUrls(request);
         if (urls == null) {
-            return Answers.refusal(400, "expected a JSON object with peerURLs");
+            return V2Responses.refusal(400, "expected a JSON object with peerURLs");
         }
         MemberAddRequest add =
                 MemberAddRequest.newBuilder().addAllPeerURLs(urls).build();
         Member member =
                 api.call(EtcdMethods.MEMBER_ADD, add, MemberAddResponse.class).getMember();
-        return Answers.json(201, json(member));
+        return V2Responses.json(201, json(member));
     }
 
     private static Page change(PageRequest request, Api api, String text) {
@@ -127,7 +127,7 @@ final class MembersPage implements V2Pages.Answering {
         try {
             id = Long.parseUnsignedLong(text, 16);
         } catch (NumberFormatException e) {
-            return Answers.refusal(404, "No such member: " + text);
+            return V2Responses.refusal(404, "No such member: " + text);
         }
         if (request.method().equals("DELETE")) {
             MemberRemoveRequest remove =
@@ -136,7 +136,7 @@ final class MembersPage implements V2Pages.Answering {
         } else {
             List<String> urls = peerUrls(request);
             if (urls == null) {
-                return Answers.refusal(400, "expected a JSON object with peerURLs");
+                return V2Responses.refusal(400, "expected a JSON object with peerURLs");
             }
             MemberUpdateRequest update = MemberUpdateRequest.newBuilder()
                     .setID(id)

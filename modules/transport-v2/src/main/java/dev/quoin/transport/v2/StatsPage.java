@@ -5,12 +5,12 @@ import dev.quoin.api.transport.Page;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.protocol.rpc.Member;
 import dev.quoin.protocol.rpc.StatusResponse;
-import dev.quoin.transport.v2.answer.Answers;
+import dev.quoin.transport.v2.answer.V2Responses;
 import dev.quoin.transport.v2.api.Api;
 import java.time.Instant;
 
 /** Serves {@code /v2/stats}, with those etcd statistics that are available outside the consensus layer. */
-final class StatsPage implements V2Pages.Answering {
+final class StatsPage implements V2Pages.BlockingHandler {
     private final String started = Instant.now().toString();
     private final Counts counts;
 
@@ -19,12 +19,12 @@ final class StatsPage implements V2Pages.Answering {
     }
 
     @Override
-    public Page answer(PageRequest request, String rest, Api api) {
+    public Page response(PageRequest request, String rest, Api api) {
         if (!request.method().equals("GET")) {
             return Page.onlyAllowed("GET");
         }
         return switch (rest) {
-            case "store" -> Answers.json(200, counts.json());
+            case "store" -> V2Responses.json(200, counts.json());
             case "self" -> self(api);
             case "leader" -> leader(api);
             default -> Page.error(404, "404 page not found");
@@ -48,14 +48,14 @@ final class StatsPage implements V2Pages.Answering {
         JsonObject leader = new JsonObject();
         leader.addProperty("leader", Long.toHexString(status.getLeader()));
         self.add("leaderInfo", leader);
-        return Answers.json(200, self);
+        return V2Responses.json(200, self);
     }
 
     private static Page leader(Api api) {
         StatusResponse status = MembersPage.status(api);
         long id = status.getHeader().getMemberId();
         if (status.getLeader() != id) {
-            return Answers.refusal(403, "not current leader");
+            return V2Responses.refusal(403, "not current leader");
         }
         JsonObject followers = new JsonObject();
         MembersPage.members(api).stream()
@@ -64,6 +64,6 @@ final class StatsPage implements V2Pages.Answering {
         JsonObject leader = new JsonObject();
         leader.addProperty("leader", Long.toHexString(id));
         leader.add("followers", followers);
-        return Answers.json(200, leader);
+        return V2Responses.json(200, leader);
     }
 }

@@ -6,7 +6,7 @@ import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.transport.v2.answer.Answers;
+import dev.quoin.transport.v2.answer.V2Responses;
 import dev.quoin.transport.v2.answer.V2Error;
 import dev.quoin.transport.v2.api.Api;
 import dev.quoin.transport.v2.api.ApiException;
@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 /** Routes paths to pages, and runs each request on a virtual thread so that it may block. */
 final class V2Pages implements Pages {
     /** The limit on concurrent requests. Most of them are watches, which are cheap. */
-    private static final int MOST_REQUESTS = 10_000;
+    private static final int MAX_REQUESTS = 10_000;
 
     private static final String KEYS = "/v2/keys";
     private static final String MEMBERS = "/v2/members";
     private static final String STATS = "/v2/stats/";
     private static final String INVALID_TOKEN = "etcdserver: invalid auth token";
 
-    private final Semaphore slots = new Semaphore(MOST_REQUESTS);
+    private final Semaphore slots = new Semaphore(MAX_REQUESTS);
     private final LogIns logIns;
     private final int maxBodyBytes;
     private final KeysPage keys;
@@ -42,8 +42,8 @@ final class V2Pages implements Pages {
     }
 
     /** Handles a request; may block. */
-    interface Answering {
-        Page answer(PageRequest request, String rest, Api api);
+    interface BlockingHandler {
+        Page response(PageRequest request, String rest, Api api);
     }
 
     @Override
@@ -61,11 +61,11 @@ final class V2Pages implements Pages {
     }
 
     private final class Handler implements PageHandler {
-        private final Answering page;
+        private final BlockingHandler page;
         private final String rest;
         private final boolean ofKeys;
 
-        Handler(Answering page, String rest, boolean ofKeys) {
+        Handler(BlockingHandler page, String rest, boolean ofKeys) {
             this.page = page;
             this.rest = rest;
             this.ofKeys = ofKeys;
@@ -77,32 +77,32 @@ final class V2Pages implements Pages {
         }
 
         @Override
-        public void serve(PageRequest request, Consumer<Page> answer) {
+        public void serve(PageRequest request, Consumer<Page> response) {
             if (!slots.tryAcquire()) {
-                answer.accept(Answers.refusal(503, "too many v2 API requests are in progress"));
+                response.accept(V2Responses.refusal(503, "too many v2 API requests are in progress"));
                 return;
             }
             Thread.ofVirtual().name("v2").start(() -> {
                 try {
-                    answer.accept(answer(request));
+                    response.accept(response(request));
                 } finally {
                     slots.release();
                 }
             });
         }
 
-        private Page answer(PageRequest request) {
+        private Page response(PageRequest request) {
             try {
-                return page.answer(request, rest, logIns.of(request));
+                return page.response(request, rest, logIns.of(request));
             } catch (V2Error e) {
-                return Answers.error(e);
+                return V2Responses.error(e);
             } catch (ApiException e) {
                 if (e.text().equals(INVALID_TOKEN)) {
                     logIns.forget(request);
                 }
                 return failed(e);
             } catch (RuntimeException e) {
-                return Answers.refusal(500, "Internal Server Error: " + e);
+                return V2Responses.refusal(500, "Internal Server Error: " + e);
             }
         }
 
@@ -111,12 +111,12 @@ final class V2Pages implements Pages {
                     || e.code() == StatusCode.UNAUTHENTICATED
                     || e.code() == StatusCode.INVALID_ARGUMENT && e.text().contains("user");
             if (ofKeys) {
-                return Answers.error(
+                return V2Responses.error(
                         stranger
                                 ? V2Error.request(V2Error.UNAUTHORIZED, "Insufficient credentials")
                                 : V2Error.request(V2Error.RAFT_INTERNAL, e.text()));
             }
-            return Answers.refusal(stranger ? 401 : 500, stranger ? "Insufficient credentials" : e.text());
+            return V2Responses.refusal(stranger ? 401 : 500, stranger ? "Insufficient credentials" : e.text());
         }
     }
 }

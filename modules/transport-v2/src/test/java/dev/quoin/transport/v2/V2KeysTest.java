@@ -48,8 +48,8 @@ class V2KeysTest {
         return JsonParser.parseString(response.body()).getAsJsonObject();
     }
 
-    private static String value(JsonObject answer) {
-        return answer.getAsJsonObject("node").get("value").getAsString();
+    private static String value(JsonObject response) {
+        return response.getAsJsonObject("node").get("value").getAsString();
     }
 
     @Test

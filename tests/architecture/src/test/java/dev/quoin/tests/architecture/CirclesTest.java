@@ -17,7 +17,7 @@ class CirclesTest {
                 .should()
                 .beFreeOfCycles()
                 .allowEmptyShould(false)
-                .check(House.CLASSES);
+                .check(ProductionClasses.CLASSES);
     }
 
     private record PackagesOf(Part part) implements SliceAssignment {

@@ -25,7 +25,7 @@ class DeterminismTest {
             "java.time.OffsetDateTime.now",
             "java.time.ZonedDateTime.now");
 
-    private static final Set<String> CHANCE =
+    private static final Set<String> RANDOMNESS =
             Set.of("java.lang.Math.random", "java.util.UUID.randomUUID", "java.util.Collections.shuffle");
 
     private static final Set<String> THREADS = Set.of(
@@ -64,7 +64,7 @@ class DeterminismTest {
      * The exempt package. Its offline tools work on etcd files that an operator names and never run in a simulator. A
      * member accesses files through its host.
      */
-    private static final String OFFLINE_ROOM = "dev.quoin.core.backup..";
+    private static final String OFFLINE_PACKAGE = "dev.quoin.core.backup..";
 
     static Set<Part> deterministicParts() {
         return Part.DETERMINISTIC;
@@ -74,16 +74,16 @@ class DeterminismTest {
     @MethodSource("deterministicParts")
     void getsTimeThreadsRandomnessAndFilesFromHost(Part part) {
         var inPart = noClasses().that().resideInAPackage(part.packages());
-        House.check(inPart.should().accessTargetWhere(oneOf("read a clock", CLOCKS)));
-        House.check(inPart.should().accessTargetWhere(oneOf("use randomness", CHANCE)));
-        House.check(inPart.should().accessTargetWhere(oneOf("start or stop threads", THREADS)));
-        House.check(inPart.should().accessTargetWhere(runsOnTheCommonPool()));
-        House.check(inPart.and().resideOutsideOfPackage(OFFLINE_ROOM).should().dependOnClassesThat(named(SOURCES)));
+        ProductionClasses.check(inPart.should().accessTargetWhere(oneOf("read a clock", CLOCKS)));
+        ProductionClasses.check(inPart.should().accessTargetWhere(oneOf("use randomness", RANDOMNESS)));
+        ProductionClasses.check(inPart.should().accessTargetWhere(oneOf("start or stop threads", THREADS)));
+        ProductionClasses.check(inPart.should().accessTargetWhere(runsOnTheCommonPool()));
+        ProductionClasses.check(inPart.and().resideOutsideOfPackage(OFFLINE_PACKAGE).should().dependOnClassesThat(named(SOURCES)));
     }
 
     @Test
     void theAlgorithmIsAPureFunctionOfStateAndInput() {
-        House.check(noClasses().that().resideInAPackage(ALGORITHM).should().dependOnClassesThat(reachOutside()));
+        ProductionClasses.check(noClasses().that().resideInAPackage(ALGORITHM).should().dependOnClassesThat(reachOutside()));
     }
 
     private static DescribedPredicate<JavaClass> reachOutside() {

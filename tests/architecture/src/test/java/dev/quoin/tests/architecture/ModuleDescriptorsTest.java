@@ -39,7 +39,7 @@ class ModuleDescriptorsTest {
                 .extracting(ModuleDescriptor.Requires::name)
                 .filteredOn(name -> name.startsWith("dev.quoin."))
                 .allSatisfy(name -> assertThat(Part.ofModule(name))
-                        .hasValueSatisfying(other -> assertThat(part.mayKnow(other))
+                        .hasValueSatisfying(other -> assertThat(part.mayDependOn(other))
                                 .as("%s may depend on %s", part, other)
                                 .isTrue()));
     }

@@ -106,7 +106,7 @@ enum Part {
         return packageName.equals(root) || packageName.startsWith(root + ".");
     }
 
-    boolean mayKnow(Part other) {
+    boolean mayDependOn(Part other) {
         return other == this || Arrays.asList(known).contains(other);
     }
 

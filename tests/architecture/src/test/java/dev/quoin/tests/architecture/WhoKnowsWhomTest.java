@@ -15,7 +15,7 @@ class WhoKnowsWhomTest {
     @ParameterizedTest
     @EnumSource
     void hasMinimumClassCount(Part part) {
-        long found = House.classesIn(part);
+        long found = ProductionClasses.classesIn(part);
         if (Boolean.getBoolean("quoin.architecture.counts")) {
             System.out.printf("%s: %d classes, minimum %d%n", part, found, part.minimumClasses);
         }
@@ -24,7 +24,7 @@ class WhoKnowsWhomTest {
 
     @Test
     void everyClassBelongsToAPart() {
-        assertThat(House.CLASSES)
+        assertThat(ProductionClasses.CLASSES)
                 .filteredOn(type -> !type.getPackageName().startsWith("dev.quoin.tests"))
                 .filteredOn(type -> Part.of(type).isEmpty())
                 .as("classes of no part: add the part to the table in Part")
@@ -34,13 +34,13 @@ class WhoKnowsWhomTest {
     @ParameterizedTest
     @EnumSource
     void dependsOnlyOnAllowedModules(Part part) {
-        House.check(
+        ProductionClasses.check(
                 noClasses().that().resideInAPackage(part.packages()).should().dependOnClassesThat(areBeyond(part)));
     }
 
     @Test
     void apiClassesDependOnlyOnJdk() {
-        House.check(classes()
+        ProductionClasses.check(classes()
                 .that()
                 .resideInAPackage(Part.API.packages())
                 .should()
@@ -51,6 +51,6 @@ class WhoKnowsWhomTest {
     private static DescribedPredicate<JavaClass> areBeyond(Part part) {
         return describe(
                 "belong to a part that " + part + " must not depend on",
-                type -> Part.of(type).map(other -> !part.mayKnow(other)).orElse(false));
+                type -> Part.of(type).map(other -> !part.mayDependOn(other)).orElse(false));
     }
 }

@@ -36,8 +36,8 @@ final class Checkout {
                 || !name.contains(".") && text(file).startsWith("#!");
     }
 
-    private static List<Path> files(Path folder, String end) {
-        try (Stream<Path> entries = Files.list(folder)) {
+    private static List<Path> files(Path directory, String end) {
+        try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(
                             entry -> !LEFT_OUT.contains(entry.getFileName().toString()))
                     .sorted()

@@ -20,7 +20,7 @@ class FlagsTest {
     private static final Pattern COMMENT = Pattern.compile("(?m)^ *(/?\\*|//|#(?!!)).*$");
 
     /** Flags of java, curl, helm and kube-apiserver. */
-    private static final Set<String> OF_OTHERS = Set.of(
+    private static final Set<String> THIRD_PARTY_FLAGS = Set.of(
             "--add-opens",
             "--enable-native-access",
             "--sun-misc-unsafe-memory-access",
@@ -30,14 +30,14 @@ class FlagsTest {
             "--etcd-servers-overrides");
 
     /** Flags that the documents describe as rejected or use as examples. */
-    private static final Set<String> OF_NOBODY =
+    private static final Set<String> NONEXISTENT_FLAGS =
             Set.of("--config", "--discovery", "--discovery-proxy", "--timeout", "--my-store-cache-size");
 
-    private final Set<String> known = new HashSet<>(OF_OTHERS);
+    private final Set<String> known = new HashSet<>(THIRD_PARTY_FLAGS);
 
     @Test
     void documentedFlagsExist() throws ReflectiveOperationException {
-        known.addAll(OF_NOBODY);
+        known.addAll(NONEXISTENT_FLAGS);
         AllFlags.TABLE.all().stream().map(Flag::name).forEach(name -> known.add("--" + name));
         CommandTrees.all().values().forEach(this::addAll);
         Checkout.sources().stream()

@@ -19,16 +19,16 @@ class LinksTest {
         assertThat(pages).hasSizeGreaterThan(20);
         assertThat(pages.stream()
                         .flatMap(page -> page.links().stream()
-                                .filter(link -> !isThere(page, link))
+                                .filter(link -> !exists(page, link))
                                 .map(link -> page + " has a dead link to " + link)))
                 .isEmpty();
     }
 
-    private static boolean isThere(Page page, String link) {
+    private static boolean exists(Page page, String link) {
         int hash = link.indexOf('#');
         String path = hash < 0 ? link : link.substring(0, hash);
-        Path folder = Objects.requireNonNull(page.file().getParent());
-        Path target = path.isEmpty() ? page.file() : folder.resolve(path).normalize();
+        Path directory = Objects.requireNonNull(page.file().getParent());
+        Path target = path.isEmpty() ? page.file() : directory.resolve(path).normalize();
         return Files.exists(target) && (hash < 0 || Page.read(target).anchors().contains(link.substring(hash + 1)));
     }
 

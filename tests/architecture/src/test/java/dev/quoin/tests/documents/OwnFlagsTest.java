@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that docs/configuration.md lists the Quoin-specific flags with their defaults. */
 class OwnFlagsTest {
-    private static final String ETCDS =
+    private static final String ETCD_FLAGS_FILE =
             "modules/server/src/test/resources/dev/quoin/server/config/etcd-flags.tsv";
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `--([a-z0-9-]+)` \\| (.*?) \\| ");
 
     @Test
     void documentsQuoinFlagsWithDefaults() {
-        Set<String> etcds = Checkout.text(Checkout.ROOT.resolve(ETCDS))
+        Set<String> etcds = Checkout.text(Checkout.ROOT.resolve(ETCD_FLAGS_FILE))
                 .lines()
                 .map(line -> line.substring(0, line.indexOf('\t')))
                 .collect(Collectors.toSet());

@@ -24,7 +24,7 @@ class ReleasedApiTest {
     private static final Path EXCEPTIONS = RELEASED.resolve("exceptions.txt");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** Takes one class from each module that plugins or their tests compile against. */
     @ParameterizedTest
@@ -32,7 +32,7 @@ class ReleasedApiTest {
     void staysCompatibleWithReleasedApi(Class<?> member) throws IOException, URISyntaxException {
         Path classes = Path.of(
                 member.getProtectionDomain().getCodeSource().getLocation().toURI());
-        Path today = SignatureJar.write(classes, folder);
+        Path today = SignatureJar.write(classes, directory);
         Path released = RELEASED.resolve(today.getFileName());
         assertThat(released)
                 .as("the released signatures, which SignatureJar makes")

@@ -36,9 +36,9 @@ record ReleasedList(Path file, SortedSet<String> entries) {
      * Fails if a released entry no longer exists.
      *
      * @param present the current entries, as far as the product can list them
-     * @param isThere tests whether an entry still exists
+     * @param exists tests whether an entry still exists
      */
-    void require(Collection<String> present, Predicate<String> isThere) throws IOException {
+    void require(Collection<String> present, Predicate<String> exists) throws IOException {
         if (Boolean.getBoolean(ADD)) {
             entries.addAll(present);
             Files.write(file, entries);
@@ -46,7 +46,7 @@ record ReleasedList(Path file, SortedSet<String> entries) {
         assertThat(entries)
                 .as("entries of %s, which -D%s=true writes", file, ADD)
                 .isNotEmpty();
-        assertThat(entries.stream().filter(isThere.negate()))
+        assertThat(entries.stream().filter(exists.negate()))
                 .as("entries of %s that no longer exist: released names must stay; keep the old name too", file)
                 .isEmpty();
     }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the HTTP paths and metrics of a running member with the etcd v2 API plugin. All tests share one member. */
 class ReleasedNodeIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int NOT_FOUND = 404;
 
     private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+ \\S+)");
@@ -46,13 +46,13 @@ class ReleasedNodeIT {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static Node node;
 
     @BeforeAll
     static void start() throws IOException {
-        node = NodeSpec.of(WithV2.in(folder.resolve("quoin")), folder.resolve("data"))
+        node = NodeSpec.of(WithV2.in(directory.resolve("quoin")), directory.resolve("data"))
                 .flag("--transport", "grpc,http,v2")
                 .flag("--metrics", "extensive")
                 .flag("--metrics-key-prefixes", "5")
@@ -98,7 +98,7 @@ class ReleasedNodeIT {
         work();
         ReleasedList released = ReleasedList.named("metrics");
         Set<String> shown = new HashSet<>();
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         // Some metrics appear only after the member's next maintenance tick.
         do {
             get(node.ports().clientUrl() + "/metrics").body().lines().forEach(line -> read(line, shown));
@@ -137,7 +137,7 @@ class ReleasedNodeIT {
     private static HttpResponse<String> get(String url) {
         try {
             HttpRequest request =
-                    HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE).build();
+                    HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT).build();
             return CLIENT.send(request, HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -36,7 +36,7 @@ class ReleasedSettingsTest {
     private static final Pattern REFUSED = Pattern.compile("not defined|unknown key|no effect here|needs the plugin");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /**
      * Entries have the form {@code --name}, {@code --name=} for a flag with a value, or {@code --name=word} for each
@@ -46,10 +46,10 @@ class ReleasedSettingsTest {
     void releasedFlagsAreAccepted() throws IOException {
         Set<String> present =
                 TABLE.all().stream().flatMap(ReleasedSettingsTest::forms).collect(Collectors.toSet());
-        assertThat(isTaken("--no-such-flag", TABLE)).isFalse();
-        assertThat(isTaken("--cert-file=x", new FlagTable(NodeKeys.spec(), List.of())))
+        assertThat(isAccepted("--no-such-flag", TABLE)).isFalse();
+        assertThat(isAccepted("--cert-file=x", new FlagTable(NodeKeys.spec(), List.of())))
                 .isFalse();
-        ReleasedList.named("flags").require(present, flag -> present.contains(flag) || isOfFormerVersions(flag));
+        ReleasedList.named("flags").require(present, flag -> present.contains(flag) || isLegacyFlag(flag));
     }
 
     private static Stream<String> forms(Flag flag) {
@@ -64,11 +64,11 @@ class ReleasedSettingsTest {
      * Returns true for a flag of an older etcd version. Such flags are not in the table, but the parser knows their
      * replacements.
      */
-    private static boolean isOfFormerVersions(String flag) {
-        return TABLE.find(flag.substring(2).replaceFirst("=.*", "")) == null && isTaken(flag, TABLE);
+    private static boolean isLegacyFlag(String flag) {
+        return TABLE.find(flag.substring(2).replaceFirst("=.*", "")) == null && isAccepted(flag, TABLE);
     }
 
-    private static boolean isTaken(String flag, FlagTable table) {
+    private static boolean isAccepted(String flag, FlagTable table) {
         return isKnown(() -> CommandLine.parse(List.of(flag), table));
     }
 
@@ -116,7 +116,7 @@ class ReleasedSettingsTest {
         String[] names = key.split("\\.");
         String text = "{" + String.join(": {", names) + ": x" + "}".repeat(names.length);
         try {
-            String file = "--config-file=" + Files.writeString(folder.resolve("quoin.yaml"), text);
+            String file = "--config-file=" + Files.writeString(directory.resolve("quoin.yaml"), text);
             return isKnown(() -> Settings.read(List.of(file), Map.of(), NodeKeys.spec(), AllFlags.PLUGINS));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

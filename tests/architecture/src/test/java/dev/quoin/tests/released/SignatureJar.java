@@ -54,28 +54,28 @@ public final class SignatureJar {
             System.err.println("usage: java SignatureJar.java FOLDER CLASSES...");
             System.exit(2);
         }
-        Path folder = Files.createDirectories(Path.of(arguments[0]));
+        Path directory = Files.createDirectories(Path.of(arguments[0]));
         for (String classes : Arrays.asList(arguments).subList(1, arguments.length)) {
-            System.out.println(write(Path.of(classes), folder));
+            System.out.println(write(Path.of(classes), directory));
         }
     }
 
     /** Writes the signature jar for a module jar or class directory. */
-    static Path write(Path classes, Path folder) throws IOException {
+    static Path write(Path classes, Path directory) throws IOException {
         if (Files.isDirectory(classes)) {
-            return writeModule(classes, folder);
+            return writeModule(classes, directory);
         }
         try (FileSystem jar = FileSystems.newFileSystem(classes)) {
-            return writeModule(jar.getPath("/"), folder);
+            return writeModule(jar.getPath("/"), directory);
         }
     }
 
-    private static Path writeModule(Path root, Path folder) throws IOException {
+    private static Path writeModule(Path root, Path directory) throws IOException {
         ModuleDescriptor module;
         try (InputStream in = Files.newInputStream(root.resolve(DESCRIPTOR))) {
             module = ModuleDescriptor.read(in);
         }
-        Path target = folder.resolve(module.name() + ".jar");
+        Path target = directory.resolve(module.name() + ".jar");
         List<String> exported = module.exports().stream()
                 .map(ModuleDescriptor.Exports::source)
                 .sorted()
@@ -98,7 +98,7 @@ public final class SignatureJar {
         }
         for (Path file : files) {
             ClassModel type = FORMAT.parse(Files.readAllBytes(file));
-            if (!isOfABody(type)) {
+            if (!isLocalOrAnonymous(type)) {
                 add(jar, path + "/" + file.getFileName(), FORMAT.transformClass(type, TO_SIGNATURES));
             }
         }
@@ -113,7 +113,7 @@ public final class SignatureJar {
     }
 
     /** Returns true for local and anonymous classes, which other code cannot reference. */
-    private static boolean isOfABody(ClassModel type) {
+    private static boolean isLocalOrAnonymous(ClassModel type) {
         return type.findAttribute(Attributes.enclosingMethod()).isPresent();
     }
 

@@ -28,8 +28,8 @@ final class WithV2 {
         return new ServerProgram(ServerProgram.Kind.QUOIN, home.resolve("bin/quoin"));
     }
 
-    private static List<Path> list(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
         }
     }

@@ -60,7 +60,7 @@ class BulkLoadIT {
     void acceptsTransactionsAndLargePutsFromManyClients(String backend) {
         ByteString small = random(1 << 10);
         ByteString large = random(9 << 20);
-        try (Members members = Members.founders(directory, MEMBERS)) {
+        try (Members members = Members.initialMembers(directory, MEMBERS)) {
             members.each(spec -> spec.withBothCompilers().flag("--max-request-bytes", String.valueOf(10 << 20)));
             if (ServerProgram.underTest().isQuoin()) {
                 members.each(spec -> spec.flag("--backend", backend));

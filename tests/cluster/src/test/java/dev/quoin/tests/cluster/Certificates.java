@@ -24,17 +24,17 @@ final class Certificates {
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
     private final Authority authority = Authority.named("ca");
-    private final Path folder;
+    private final Path directory;
 
-    Certificates(Path folder) {
-        this.folder = folder;
+    Certificates(Path directory) {
+        this.directory = directory;
     }
 
     /** Configures all members to require certificates on both ports. Call this before starting them. */
     void require(Members members) {
         try {
-            Files.writeString(folder.resolve("ca.crt"), authority.pem());
-            authority.certificate("member").hosts("127.0.0.1").issue().write(folder, "member");
+            Files.writeString(directory.resolve("ca.crt"), authority.pem());
+            authority.certificate("member").hosts("127.0.0.1").issue().write(directory, "member");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -54,9 +54,9 @@ final class Certificates {
                     .flag("--advertise-client-urls", clientUrl);
             for (String side : new String[] {"--", "--peer-"}) {
                 member.spec()
-                        .flag(side + "cert-file", folder.resolve("member.crt").toString())
-                        .flag(side + "key-file", folder.resolve("member.key").toString())
-                        .flag(side + "trusted-ca-file", folder.resolve("ca.crt").toString())
+                        .flag(side + "cert-file", directory.resolve("member.crt").toString())
+                        .flag(side + "key-file", directory.resolve("member.key").toString())
+                        .flag(side + "trusted-ca-file", directory.resolve("ca.crt").toString())
                         .flag(side + "client-cert-auth", "true");
             }
         }
@@ -72,30 +72,30 @@ final class Certificates {
 
     /** Creates the users and roles, and enables authentication. */
     void enableUsers(MemberClient client) {
-        ask(client, EtcdMethods.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(USER));
+        call(client, EtcdMethods.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(USER));
         Permission everything = Permission.newBuilder()
                 .setPermType(Permission.Type.READWRITE)
                 .setKey(ALL)
                 .setRangeEnd(ALL)
                 .build();
-        ask(
+        call(
                 client,
                 EtcdMethods.AUTH_ROLE_GRANT_PERMISSION,
                 AuthRoleGrantPermissionRequest.newBuilder().setName(USER).setPerm(everything));
         for (String name : new String[] {"root", USER}) {
-            ask(
+            call(
                     client,
                     EtcdMethods.AUTH_USER_ADD,
                     AuthUserAddRequest.newBuilder().setName(name).setPassword(name));
-            ask(
+            call(
                     client,
                     EtcdMethods.AUTH_USER_GRANT_ROLE,
                     AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name));
         }
-        ask(client, EtcdMethods.AUTH_ENABLE, AuthEnableRequest.newBuilder());
+        call(client, EtcdMethods.AUTH_ENABLE, AuthEnableRequest.newBuilder());
     }
 
-    private static void ask(MemberClient client, EtcdMethods method, Message.Builder request) {
+    private static void call(MemberClient client, EtcdMethods method, Message.Builder request) {
         client.api().call(method, request.build(), Message.class);
     }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** A cluster client that picks the available members round-robin and keeps a connection to each. Not thread-safe. */
 final class Client implements AutoCloseable {
-    private static final Duration ATTEMPT = Duration.ofSeconds(10);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 
     private final Members members;
     private final Map<Member, MemberClient> connections = new HashMap<>();
@@ -19,17 +19,17 @@ final class Client implements AutoCloseable {
         this.next = first;
     }
 
-    Member turn() {
+    Member nextMember() {
         List<Member> up = members.up();
         return up.get(Math.floorMod(next++, up.size()));
     }
 
     MemberClient to(Member member) {
-        return connections.computeIfAbsent(member, to -> to.userClient(ATTEMPT));
+        return connections.computeIfAbsent(member, to -> to.userClient(ATTEMPT_TIMEOUT));
     }
 
     /** Closes the connection after an error, so that the next request to this member reconnects. */
-    void forget(Member member) {
+    void disconnect(Member member) {
         connections.remove(member).close();
     }
 

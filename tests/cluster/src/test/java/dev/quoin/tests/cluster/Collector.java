@@ -27,7 +27,7 @@ final class Collector implements AutoCloseable {
      *
      * @param member the instance that sent the span
      */
-    record Seen(String member, String trace, String parent, String id, String name) {}
+    record Span(String member, String trace, String parent, String id, String name) {}
 
     private Collector(BackgroundCommand process, int port) {
         this.process = process;
@@ -57,8 +57,8 @@ final class Collector implements AutoCloseable {
         return program;
     }
 
-    static Collector start(Path program, Path folder, int port) {
-        Path config = folder.resolve("collector.yaml");
+    static Collector start(Path program, Path directory, int port) {
+        Path config = directory.resolve("collector.yaml");
         try {
             Files.writeString(config, """
                     receivers: {otlp: {protocols: {grpc: {endpoint: "127.0.0.1:%d"}}}}
@@ -81,8 +81,8 @@ final class Collector implements AutoCloseable {
     }
 
     /** Returns all spans received so far. */
-    List<Seen> spans() {
-        List<Seen> spans = new ArrayList<>();
+    List<Span> spans() {
+        List<Span> spans = new ArrayList<>();
         String member = "";
         String trace = "";
         String parent = "";
@@ -98,7 +98,7 @@ final class Collector implements AutoCloseable {
             } else if (text.startsWith("ID ")) {
                 id = value(text);
             } else if (text.startsWith("Name ")) {
-                spans.add(new Seen(member, trace, parent, id, value(text)));
+                spans.add(new Span(member, trace, parent, id, value(text)));
             }
         }
         return spans;

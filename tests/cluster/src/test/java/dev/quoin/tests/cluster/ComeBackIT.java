@@ -10,35 +10,35 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a member cannot rejoin after it lost its data or was removed. */
 class ComeBackIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void rejectsMemberWithEmptyDataDirectory() {
-        try (Members members = Members.start(folder, 3)) {
+        try (Members members = Members.start(directory, 3)) {
             Member forgetful = members.others(members.leader()).getFirst();
             String id = Long.toHexString(forgetful.id());
             forgetful.kill();
             forgetful.wipe();
-            CommandResult result = forgetful.spec().command().run("", PATIENCE);
+            CommandResult result = forgetful.spec().command().run("", TIMEOUT);
             assertThat(result.exitCode()).isEqualTo(1);
             assertThat(result.errors()).contains("member " + id + " has already been bootstrapped");
-            goesOn(members);
+            assertClusterWorks(members);
         }
     }
 
     @Test
     void removedMemberExitsEvenAfterPeersRestart() {
-        try (Members members = Members.start(folder, 3)) {
+        try (Members members = Members.start(directory, 3)) {
             Member removed = removeWhileDown(members);
             members.all().forEach(Member::stop);
             members.all().forEach(Member::launch);
             members.all().forEach(Member::awaitReady);
             removed.launch();
-            ends(removed);
-            goesOn(members);
+            assertExits(removed);
+            assertClusterWorks(members);
         }
     }
 
@@ -51,13 +51,13 @@ class ComeBackIT {
         return removed;
     }
 
-    private static void ends(Member member) {
+    private static void assertExits(Member member) {
         member.node().awaitEnd();
-        assertThat(member.node().exitCode()).as(member.node().lastWords()).isZero();
+        assertThat(member.node().exitCode()).as(member.node().logTail()).isZero();
         assertThat(member.node().log().soFar()).anyMatch(line -> line.contains("permanently removed"));
     }
 
-    private static void goesOn(Members members) {
+    private static void assertClusterWorks(Members members) {
         try (MemberClient client = members.leader().client()) {
             members.requireEqualHashes(client.put("still", "there"));
         }

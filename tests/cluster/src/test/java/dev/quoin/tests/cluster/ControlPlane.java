@@ -20,11 +20,11 @@ final class ControlPlane implements AutoCloseable {
     private static final int KEPT_REVISIONS = 500;
 
     private final Members members;
-    private final Gaps gaps = new Gaps("requests");
+    private final ElectionGaps gaps = new ElectionGaps("requests");
     private final Workers workers = new Workers();
     private final Workers watching = new Workers();
     private final List<Client> clients = new ArrayList<>();
-    private final List<Objects> objects = new ArrayList<>();
+    private final List<ApiserverWorkload> objects = new ArrayList<>();
     private final List<Watcher> watchers = new ArrayList<>();
 
     private ControlPlane(Members members) {
@@ -37,7 +37,7 @@ final class ControlPlane implements AutoCloseable {
         members.awaitRevision(before);
         Random seeds = new Random(seed);
         for (int i = 0; i < APISERVERS; i++) {
-            Objects own = new Objects(plane.attempts(), "pods-" + i, new Random(seeds.nextLong()));
+            ApiserverWorkload own = new ApiserverWorkload(plane.attempts(), "pods-" + i, new Random(seeds.nextLong()));
             plane.objects.add(own);
             plane.workers.begin("apiserver-" + i, own::step);
         }
@@ -56,17 +56,17 @@ final class ControlPlane implements AutoCloseable {
         return plane;
     }
 
-    private Attempts attempts() {
+    private RequestSender attempts() {
         Client client = new Client(members, clients.size());
         clients.add(client);
-        return new Attempts(client, gaps);
+        return new RequestSender(client, gaps);
     }
 
     /** Runs an action that stops the leader or transfers leadership, and waits until requests succeed again. */
     void elect(String cause, Runnable change) {
         gaps.begin(cause);
         change.run();
-        gaps.taken();
+        gaps.markLeaderGone();
         gaps.awaitEnd();
     }
 

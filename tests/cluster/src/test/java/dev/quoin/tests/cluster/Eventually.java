@@ -9,18 +9,18 @@ import java.util.function.Supplier;
 /** Polls until a condition holds. */
 final class Eventually {
     /** The default timeout, generous enough for a slow machine. Long runs raise it, because their snapshots grow. */
-    static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("quoin.cluster.patience", 60));
+    static final Duration TIMEOUT = Duration.ofSeconds(Integer.getInteger("quoin.cluster.patience", 60));
 
     private static final long PAUSE_NANOS = 20_000_000;
 
     private Eventually() {}
 
     static void until(String what, BooleanSupplier condition) {
-        until(what, PATIENCE, condition);
+        until(what, TIMEOUT, condition);
     }
 
-    static void until(String what, Duration patience, BooleanSupplier condition) {
-        get(what, patience, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
+    static void until(String what, Duration timeout, BooleanSupplier condition) {
+        get(what, timeout, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
     }
 
     /**
@@ -28,15 +28,15 @@ final class Eventually {
      *
      * @throws AssertionError on timeout, with the description of the condition
      */
-    static <T> T get(String what, Duration patience, Supplier<Optional<T>> question) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    static <T> T get(String what, Duration timeout, Supplier<Optional<T>> probe) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
-            Optional<T> answer = question.get();
-            if (answer.isPresent()) {
-                return answer.get();
+            Optional<T> result = probe.get();
+            if (result.isPresent()) {
+                return result.get();
             }
             if (System.nanoTime() > deadline) {
-                throw new AssertionError("timed out after " + patience + " waiting for: " + what);
+                throw new AssertionError("timed out after " + timeout + " waiting for: " + what);
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }

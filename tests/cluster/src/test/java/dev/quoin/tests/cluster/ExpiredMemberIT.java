@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the migration check against a member that still serves clients although its peer certificate has expired. */
 class ExpiredMemberIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void expiredPeerCertificateBlocksMigration() throws IOException {
@@ -30,17 +30,17 @@ class ExpiredMemberIT {
                 .hosts("127.0.0.1")
                 .expired()
                 .issue()
-                .write(folder, "member");
+                .write(directory, "member");
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         Ports ports = Ports.free();
         String url = "https://127.0.0.1:" + ports.peer();
-        try (Node etcd = NodeSpec.on(ports, Peer.require().server(), folder.resolve("data"))
+        try (Node etcd = NodeSpec.on(ports, Peer.require().server(), directory.resolve("data"))
                 .flag("--name", "m1")
                 .flag("--listen-peer-urls", url)
                 .flag("--initial-advertise-peer-urls", url)
                 .flag("--initial-cluster", "m1=" + url)
-                .flag("--peer-cert-file", folder.resolve("member.crt").toString())
-                .flag("--peer-key-file", folder.resolve("member.key").toString())
+                .flag("--peer-cert-file", directory.resolve("member.crt").toString())
+                .flag("--peer-key-file", directory.resolve("member.key").toString())
                 .start()) {
             Path quoinctl = ServerProgram.underTest().executable().resolveSibling("quoinctl");
             CommandResult result = new Command(List.of(

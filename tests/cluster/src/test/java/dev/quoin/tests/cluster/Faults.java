@@ -42,25 +42,25 @@ final class Faults {
         Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
         List<Member> victims = new ArrayList<>(members.all());
         Collections.shuffle(victims, random);
-        int most = (victims.size() - 1) / 2;
-        victims.subList(1 + random.nextInt(most), victims.size()).clear();
+        int max = (victims.size() - 1) / 2;
+        victims.subList(1 + random.nextInt(max), victims.size()).clear();
         Member leader = members.leader();
         String what = victims + " " + fault + ", led by " + leader;
         System.out.println(what);
         counts.merge(fault.toString(), 1, Integer::sum);
         if (victims.contains(leader)) {
             load.gap(what);
-            strike(fault, victims, () -> {
+            inject(fault, victims, () -> {
                 load.awaitGapEnd();
-                remember();
+                recordTerm();
             });
         } else {
-            remember();
-            strike(fault, victims, () -> {});
+            recordTerm();
+            inject(fault, victims, () -> {});
         }
         load.awaitPuts(PUTS);
         if (members.term() > termBefore) {
-            load.excuse(what, since);
+            load.tolerate(what, since);
             System.out.println("unplanned election:\n" + elections());
         }
     }
@@ -79,7 +79,7 @@ final class Faults {
     }
 
     /** Records the time and term after which no election is expected. */
-    private void remember() {
+    private void recordTerm() {
         since = System.nanoTime();
         termBefore = members.term();
     }
@@ -92,7 +92,7 @@ final class Faults {
                 .collect(Collectors.joining("\n"));
     }
 
-    private void strike(Fault fault, List<Member> victims, Runnable election) {
+    private void inject(Fault fault, List<Member> victims, Runnable election) {
         switch (fault) {
             case KILLED -> {
                 victims.forEach(Member::kill);
@@ -107,7 +107,7 @@ final class Faults {
                 start(victims);
             }
             case PAUSED -> {
-                victims.forEach(Member::retire);
+                victims.forEach(Member::markUnavailable);
                 List<StoppedProcess> paused = victims.stream()
                         .map(victim -> StoppedProcess.of(victim.node()))
                         .toList();
@@ -117,7 +117,7 @@ final class Faults {
                 awaitBack(victims);
             }
             case CUT_OFF -> {
-                victims.forEach(Member::retire);
+                victims.forEach(Member::markUnavailable);
                 victims.forEach(victim -> victim.gate().cut());
                 election.run();
                 load.awaitPuts(PUTS);
@@ -129,7 +129,7 @@ final class Faults {
 
     private void start(List<Member> victims) {
         victims.forEach(Member::launch);
-        victims.forEach(victim -> victim.awaitReady(Eventually.PATIENCE));
+        victims.forEach(victim -> victim.awaitReady(Eventually.TIMEOUT));
         victims.forEach(this::countSnapshot);
     }
 

@@ -11,11 +11,11 @@ class ForcedMemberIT {
     private static final int SIZE = 3;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void learnerBecomesSoleVoter() {
-        try (Members members = Members.start(folder, 1)) {
+        try (Members members = Members.start(directory, 1)) {
             members.leader();
             Member learner = new Membership(members).add(true);
             members.joined(learner);
@@ -38,10 +38,10 @@ class ForcedMemberIT {
 
     @Test
     void removedMemberCannotForceNewCluster() {
-        try (Members members = Members.start(folder, SIZE)) {
+        try (Members members = Members.start(directory, SIZE)) {
             Member removed = members.others(members.leader()).getFirst();
             long id = removed.id();
-            removed.retire();
+            removed.markUnavailable();
             new Membership(members).remove(id);
             removed.node().awaitEnd();
             removed.spec().flag("--force-new-cluster", "true");

@@ -13,28 +13,28 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ForgottenPromiseIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     private Members members;
     private Member leader;
-    private Member forgetful;
+    private Member wiped;
     private Member absent;
     private String refusal;
 
     @BeforeEach
     void commitPutOnTwoMembersAndWipeOne() {
-        members = Members.start(folder, 3);
+        members = Members.start(directory, 3);
         leader = members.leader();
-        forgetful = members.others(leader).getFirst();
+        wiped = members.others(leader).getFirst();
         absent = members.others(leader).getLast();
-        refusal = "member " + Long.toHexString(forgetful.id())
+        refusal = "member " + Long.toHexString(wiped.id())
                 + " has already been bootstrapped, with another data directory";
         members.awaitRevision(put("early"));
         absent.kill();
         put("late");
         leader.kill();
-        forgetful.kill();
-        forgetful.wipe();
+        wiped.kill();
+        wiped.wipe();
     }
 
     @Test
@@ -42,10 +42,10 @@ class ForgottenPromiseIT {
         try (Members all = members) {
             absent.launch();
             Eventually.until("the lagging member starts its peer transport", () -> logs(absent, "started remote peer"));
-            forgetful.spec().flag("--initial-cluster-state", "existing");
-            forgetful.launch();
-            isRefused();
-            keepsThePut(all);
+            wiped.spec().flag("--initial-cluster-state", "existing");
+            wiped.launch();
+            assertRejected();
+            assertPutSurvives(all);
         }
     }
 
@@ -53,21 +53,21 @@ class ForgottenPromiseIT {
     @Test
     void rejectsWipedMemberThatStartsFirst() {
         try (Members all = members) {
-            forgetful.launch();
-            Eventually.until("the wiped member starts its peer transport", () -> logs(forgetful, "started remote peer"));
+            wiped.launch();
+            Eventually.until("the wiped member starts its peer transport", () -> logs(wiped, "started remote peer"));
             absent.launch();
-            isRefused();
-            keepsThePut(all);
+            assertRejected();
+            assertPutSurvives(all);
         }
     }
 
-    private void isRefused() {
-        forgetful.node().awaitEnd();
-        assertThat(forgetful.node().exitCode()).isEqualTo(1);
-        assertThat(forgetful.node().lastWords()).contains(refusal);
+    private void assertRejected() {
+        wiped.node().awaitEnd();
+        assertThat(wiped.node().exitCode()).isEqualTo(1);
+        assertThat(wiped.node().logTail()).contains(refusal);
     }
 
-    private void keepsThePut(Members all) {
+    private void assertPutSurvives(Members all) {
         leader.start();
         absent.awaitReady();
         try (MemberClient client = all.leader().client()) {

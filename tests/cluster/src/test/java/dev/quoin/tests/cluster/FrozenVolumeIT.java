@@ -46,7 +46,7 @@ class FrozenVolumeIT {
         Optional<LoopVolume> mounted = LoopVolume.mount(directory.resolve("m0"), 1024);
         Assumptions.assumeTrue(mounted.isPresent(), LoopVolume.NOT_ALLOWED);
         try (LoopVolume volume = mounted.get();
-                Members members = Members.founders(directory, 3).each(spec -> spec.flag("--backend", backend))) {
+                Members members = Members.initialMembers(directory, 3).each(spec -> spec.flag("--backend", backend))) {
             Member frozen = members.get(0);
             Path logFile = volume.directory().resolve("quoin.log");
             frozen.spec()
@@ -114,7 +114,7 @@ class FrozenVolumeIT {
         try {
             HttpURLConnection connection = (HttpURLConnection)
                     URI.create(member.spec().ports().clientUrl() + path).toURL().openConnection();
-            connection.setReadTimeout((int) Eventually.PATIENCE.toMillis());
+            connection.setReadTimeout((int) Eventually.TIMEOUT.toMillis());
             try (InputStream body =
                     connection.getResponseCode() == 200 ? connection.getInputStream() : connection.getErrorStream()) {
                 return new String(body.readAllBytes(), StandardCharsets.UTF_8);

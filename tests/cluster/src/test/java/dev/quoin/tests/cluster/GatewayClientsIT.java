@@ -21,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class GatewayClientsIT {
     private static final String PATRONI = System.getProperty("quoin.patroni.python", "");
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void pythonHoldsALock() {
@@ -43,7 +43,7 @@ class GatewayClientsIT {
 
     private static boolean runs(String python, String line) {
         try {
-            return new Command(List.of(python, "-c", line)).run("", PATIENCE).exitCode() == 0;
+            return new Command(List.of(python, "-c", line)).run("", TIMEOUT).exitCode() == 0;
         } catch (UncheckedIOException notThere) {
             return false;
         }
@@ -54,12 +54,12 @@ class GatewayClientsIT {
                 .toAbsolutePath()
                 .normalize()
                 .toString();
-        try (Members members = Members.start(folder, 3);
+        try (Members members = Members.start(directory, 3);
                 BackgroundCommand client = new Command(
                                 List.of("sh", "-c", "exec \"$0\" \"$@\" 2>&1", python, file, members.endpoints()))
                         .background()) {
             String asked = client.output()
-                    .awaitLine(line -> line.startsWith("kill "), PATIENCE, "the lock")
+                    .awaitLine(line -> line.startsWith("kill "), TIMEOUT, "the lock")
                     .substring("kill ".length());
             members.all().stream()
                     .filter(member -> member.spec().ports().clientEndpoint().equals(asked))
@@ -67,7 +67,7 @@ class GatewayClientsIT {
                     .orElseThrow()
                     .kill();
             client.type("killed");
-            List<String> said = client.output().toEnd(PATIENCE);
+            List<String> said = client.output().toEnd(TIMEOUT);
             said.stream()
                     .filter(line -> line.startsWith("ok "))
                     .forEach(line -> System.out.println(program + ": " + line));

@@ -18,11 +18,11 @@ class GrowAndShrinkIT {
             "FAILED_PRECONDITION: etcdserver: can only promote a learner member which is in sync with leader";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void growsThroughLearnersAndShrinks() {
-        try (Members members = Members.start(folder, 3);
+        try (Members members = Members.start(directory, 3);
                 Load load = Load.on(members)) {
             Membership membership = new Membership(members);
             for (int i = 0; i < 2; i++) {
@@ -46,12 +46,12 @@ class GrowAndShrinkIT {
         long id = learner(members);
         try (MemberClient client = members.up().getFirst().client()) {
             assertThatThrownBy(() -> Membership.promote(client, id))
-                    .satisfies(e -> assertThat(MemberClient.told(e)).isEqualTo(NOT_READY));
+                    .satisfies(e -> assertThat(MemberClient.describe(e)).isEqualTo(NOT_READY));
         }
         added.start();
         assertThat(added.id()).isEqualTo(id);
         // A learner serves only serializable reads, so keep clients away until it is promoted.
-        added.retire();
+        added.markUnavailable();
         long now = members.up().getFirst().revision();
         Eventually.until(added + " catches up", () -> added.revision() >= now);
         membership.promote(id);
@@ -81,11 +81,11 @@ class GrowAndShrinkIT {
         load.awaitPuts(PUTS);
         long id = leaving.id();
         // Move clients to other members before the removal, as an operator would.
-        leaving.retire();
+        leaving.markUnavailable();
         members.left(leaving);
         membership.remove(id);
         leaving.node().awaitEnd();
-        assertThat(leaving.node().exitCode()).as(leaving.node().lastWords()).isZero();
+        assertThat(leaving.node().exitCode()).as(leaving.node().logTail()).isZero();
         assertThat(leaving.node().log().soFar()).anyMatch(line -> line.contains("permanently removed"));
     }
 

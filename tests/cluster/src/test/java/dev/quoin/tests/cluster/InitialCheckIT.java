@@ -25,11 +25,11 @@ class InitialCheckIT {
     private static final int PUTS = 20;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void memberWithDivergentDataDoesNotStart() {
-        try (Members members = Members.founders(folder, SIZE)) {
+        try (Members members = Members.initialMembers(directory, SIZE)) {
             Member altered = members.get(SIZE - 1);
             members.start();
             put(members, "common");
@@ -81,11 +81,11 @@ class InitialCheckIT {
     }
 
     private Path before(Member member) {
-        return folder.resolve("before-" + member);
+        return directory.resolve("before-" + member);
     }
 
     private Path other(Member member) {
-        return folder.resolve("other-" + member);
+        return directory.resolve("other-" + member);
     }
 
     private static void replace(Path from, Path to) {

@@ -9,12 +9,12 @@ class JoinAgainIT {
     private static final int SIZE = 3;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     /** At the time of the crash, the data directory has the member's own ID but no peers. */
     @Test
     void joinsAfterCrashBeforeLearningMembership() {
-        try (Members members = Members.start(folder, SIZE)) {
+        try (Members members = Members.start(directory, SIZE)) {
             members.leader();
             Member joining = new Membership(members).add(false);
             members.joined(joining);
@@ -32,7 +32,7 @@ class JoinAgainIT {
 
     @Test
     void joiningMemberWaitsForSlowPeers() {
-        try (Members members = Members.start(folder, SIZE)) {
+        try (Members members = Members.start(directory, SIZE)) {
             members.leader();
             Member joining = new Membership(members).add(false);
             members.joined(joining);

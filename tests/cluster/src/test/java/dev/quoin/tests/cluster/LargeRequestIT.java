@@ -63,7 +63,7 @@ class LargeRequestIT {
             DeleteRangeRequest.newBuilder().setKey(FROM).setRangeEnd(TO).build();
 
     @TempDir
-    Path folder;
+    Path directory;
 
     static Stream<Arguments> clusters() {
         return Stream.of(CLUSTERS.split(",", -1))
@@ -185,7 +185,7 @@ class LargeRequestIT {
     }
 
     private Members founders(String backend, int size) {
-        return Members.founders(folder, size).each(spec -> {
+        return Members.initialMembers(directory, size).each(spec -> {
             spec.withBothCompilers().flag("--backend", backend);
             if (!MEMORY.isEmpty()) {
                 spec.flag("--memory", MEMORY);

@@ -22,12 +22,12 @@ class LeaderLossIT {
     private static final int PUTS = 200;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @ParameterizedTest(name = "{1} of {0}")
     @CsvSource({"3, 1", "5, 2"})
     void losesNothing(int size, int killed) {
-        try (Members members = Members.start(folder, size);
+        try (Members members = Members.start(directory, size);
                 Load load = Load.on(members)) {
             for (int round = 0; round < ROUNDS; round++) {
                 killAndRestart(members, killed, load);

@@ -24,34 +24,34 @@ final class LeasedKey {
 
     private static final int RENEWALS = 20;
 
-    private final Attempts attempts;
+    private final RequestSender attempts;
     private long lease;
     private boolean put;
     private int renewals;
 
-    LeasedKey(Attempts attempts) {
+    LeasedKey(RequestSender attempts) {
         this.attempts = attempts;
     }
 
     void step() {
         if (lease == 0) {
-            lease = attempts.ask(LeasedKey::grant).orElse(0L);
+            lease = attempts.send(LeasedKey::grant).orElse(0L);
             put = false;
             renewals = 0;
         } else if (!put) {
-            put = attempts.ask(this::put).isPresent();
+            put = attempts.send(this::put).isPresent();
         } else if (renewals < RENEWALS) {
-            attempts.ask(this::renew).ifPresent(left -> {
+            attempts.send(this::renew).ifPresent(left -> {
                 assertThat(left)
                         .as("remaining TTL of a renewed lease")
                         .isPositive();
                 renewals++;
             });
-            attempts.ask(member -> member.get(KEY, false))
+            attempts.send(member -> member.get(KEY, false))
                     .ifPresent(value -> assertThat(value).isEqualTo(KEY));
-        } else if (attempts.ask(member -> revoke(member, lease)).isPresent()) {
+        } else if (attempts.send(member -> revoke(member, lease)).isPresent()) {
             lease = 0;
-            attempts.ask(member -> member.get(KEY, false))
+            attempts.send(member -> member.get(KEY, false))
                     .ifPresent(value -> assertThat(value).isEmpty());
         }
     }

@@ -23,8 +23,8 @@ final class Load implements AutoCloseable {
 
     private final Members members;
     private final History history;
-    private final Gaps puts = new Gaps("puts");
-    private final Gaps reads = new Gaps("linearizable reads");
+    private final ElectionGaps puts = new ElectionGaps("puts");
+    private final ElectionGaps reads = new ElectionGaps("linearizable reads");
     private final AtomicLong counted = new AtomicLong();
     private final Workers workers = new Workers();
     private final List<Client> clients = new ArrayList<>();
@@ -99,7 +99,7 @@ final class Load implements AutoCloseable {
     }
 
     private boolean put(Client client, ByteString key, ByteString value, Put put) {
-        Member member = client.turn();
+        Member member = client.nextMember();
         history.sent(key, value);
         long begun = System.nanoTime();
         try {
@@ -114,14 +114,14 @@ final class Load implements AutoCloseable {
 
     /** Checks that a read is at least as new as every write acknowledged before the read began. */
     private void read(Client client) {
-        Member member = client.turn();
-        long least = counted.get();
+        Member member = client.nextMember();
+        long min = counted.get();
         long begun = System.nanoTime();
         try {
             String value = client.to(member).get(COUNTER, false);
             reads.succeeded(begun);
             long number = value.isEmpty() ? 0 : Long.parseLong(value.substring(COUNTER.length() + 1));
-            assertThat(number).as("counter read from " + member).isGreaterThanOrEqualTo(Math.max(least, seen));
+            assertThat(number).as("counter read from " + member).isGreaterThanOrEqualTo(Math.max(min, seen));
             seen = number;
         } catch (StatusRuntimeException e) {
             failed(reads, client, member, e, begun);
@@ -129,10 +129,10 @@ final class Load implements AutoCloseable {
     }
 
     /** Records a failure, unless the test took the member down during the request. */
-    private static void failed(Gaps gaps, Client client, Member member, StatusRuntimeException error, long begun) {
-        client.forget(member);
+    private static void failed(ElectionGaps gaps, Client client, Member member, StatusRuntimeException error, long begun) {
+        client.disconnect(member);
         if (member.isUpSince(begun)) {
-            gaps.failed(member.name(), MemberClient.told(error), begun);
+            gaps.failed(member.name(), MemberClient.describe(error), begun);
         }
     }
 
@@ -149,17 +149,17 @@ final class Load implements AutoCloseable {
 
     /** Waits until puts and reads resume after the leader is gone, and returns the duration of the gap for puts. */
     Duration awaitGapEnd() {
-        puts.taken();
-        reads.taken();
+        puts.markLeaderGone();
+        reads.markLeaderGone();
         Duration gap = puts.awaitEnd();
         reads.awaitEnd();
         return gap;
     }
 
     /** Tolerates failures from the given time until now, for example because of an unplanned election. */
-    void excuse(String cause, long from) {
-        puts.excuse(cause, from);
-        reads.excuse(cause, from);
+    void tolerate(String cause, long from) {
+        puts.tolerate(cause, from);
+        reads.tolerate(cause, from);
     }
 
     /** Waits until the given number of additional puts is acknowledged. */

@@ -15,25 +15,25 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class LockHolder {
     private static final ByteString NAME = ByteString.copyFromUtf8("lock");
 
-    private final Attempts attempts;
+    private final RequestSender attempts;
     private final AtomicInteger holders;
 
     /** Revoking this lease also releases a lock that was acquired by a request with no response. */
     private long lease;
 
     /** @param holders the number of current lock holders, shared by all instances */
-    LockHolder(Attempts attempts, AtomicInteger holders) {
+    LockHolder(RequestSender attempts, AtomicInteger holders) {
         this.attempts = attempts;
         this.holders = holders;
     }
 
     void step() {
         if (lease == 0) {
-            lease = attempts.ask(LeasedKey::grant).orElse(0L);
+            lease = attempts.send(LeasedKey::grant).orElse(0L);
             if (lease != 0) {
-                attempts.ask(this::lock).ifPresent(this::hold);
+                attempts.send(this::lock).ifPresent(this::hold);
             }
-        } else if (attempts.ask(member -> LeasedKey.revoke(member, lease)).isPresent()) {
+        } else if (attempts.send(member -> LeasedKey.revoke(member, lease)).isPresent()) {
             lease = 0;
         }
     }
@@ -43,8 +43,8 @@ final class LockHolder {
         holders.decrementAndGet();
         UnlockRequest request = UnlockRequest.newBuilder().setKey(key).build();
         Optional<UnlockResponse> unlocked =
-                attempts.ask(member -> member.api().call(EtcdMethods.LOCK_UNLOCK, request, UnlockResponse.class));
-        unlocked.ifPresent(answer -> assertThat(answer.hasHeader()).isTrue());
+                attempts.send(member -> member.api().call(EtcdMethods.LOCK_UNLOCK, request, UnlockResponse.class));
+        unlocked.ifPresent(response -> assertThat(response.hasHeader()).isTrue());
     }
 
     private ByteString lock(MemberClient member) {

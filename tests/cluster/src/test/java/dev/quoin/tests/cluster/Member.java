@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** A cluster member: its configuration and, while it runs, its process. */
 final class Member implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final String name;
     private final NodeSpec spec;
@@ -62,7 +62,7 @@ final class Member implements AutoCloseable {
     }
 
     /** Marks the member as unavailable to clients. */
-    void retire() {
+    void markUnavailable() {
         up = false;
     }
 
@@ -82,8 +82,8 @@ final class Member implements AutoCloseable {
         resume();
     }
 
-    void awaitReady(Duration patience) {
-        node.awaitReady(patience);
+    void awaitReady(Duration timeout) {
+        node.awaitReady(timeout);
         resume();
     }
 
@@ -115,20 +115,20 @@ final class Member implements AutoCloseable {
     }
 
     MemberClient client() {
-        return client(PATIENCE);
+        return client(TIMEOUT);
     }
 
-    MemberClient client(Duration patience) {
-        return client(patience, operator);
+    MemberClient client(Duration timeout) {
+        return client(timeout, operator);
     }
 
     /** Returns a client that has only the permissions the workload needs. */
-    MemberClient userClient(Duration patience) {
-        return client(patience, user);
+    MemberClient userClient(Duration timeout) {
+        return client(timeout, user);
     }
 
-    private MemberClient client(Duration patience, SslContext tls) {
-        return tls == null ? new MemberClient(spec.ports(), patience) : new MemberClient(spec.ports(), patience, tls);
+    private MemberClient client(Duration timeout, SslContext tls) {
+        return tls == null ? new MemberClient(spec.ports(), timeout) : new MemberClient(spec.ports(), timeout, tls);
     }
 
     /** Makes new clients of this member use these client certificates. */

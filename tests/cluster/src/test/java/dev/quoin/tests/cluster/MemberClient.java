@@ -32,14 +32,14 @@ import java.util.stream.Collectors;
 final class MemberClient implements AutoCloseable {
     private final ApiClient api;
 
-    /** @param patience the deadline for each call */
-    MemberClient(Ports ports, Duration patience) {
-        this.api = new ApiClient(ports, patience);
+    /** @param timeout the deadline for each call */
+    MemberClient(Ports ports, Duration timeout) {
+        this.api = new ApiClient(ports, timeout);
     }
 
     /** Connects over TLS. */
-    MemberClient(Ports ports, Duration patience, SslContext tls) {
-        this.api = new ApiClient(ports, patience, tls);
+    MemberClient(Ports ports, Duration timeout, SslContext tls) {
+        this.api = new ApiClient(ports, timeout, tls);
     }
 
     ApiClient api() {
@@ -130,7 +130,7 @@ final class MemberClient implements AutoCloseable {
     }
 
     /** Formats an error as its gRPC status code and message. */
-    static String told(Throwable error) {
+    static String describe(Throwable error) {
         Status status = Status.fromThrowable(error);
         return status.getCode() + ": " + status.getDescription();
     }

@@ -19,23 +19,23 @@ import java.util.stream.Collectors;
 
 /** A cluster on the loopback interface, with a {@link PeerGate} in front of each member. */
 final class Members implements AutoCloseable {
-    private final Path folder;
+    private final Path directory;
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final List<Member> gone = new ArrayList<>();
     private int made;
 
-    private Members(Path folder) {
-        this.folder = folder;
+    private Members(Path directory) {
+        this.directory = directory;
     }
 
     /** Creates the initial members without starting them, so that their flags can still be changed. */
-    static Members founders(Path folder, int count) {
-        return founders(folder, Collections.nCopies(count, ServerProgram.underTest()));
+    static Members initialMembers(Path directory, int count) {
+        return initialMembers(directory, Collections.nCopies(count, ServerProgram.underTest()));
     }
 
     /** Creates one initial member for each program, for mixed clusters. */
-    static Members founders(Path folder, List<ServerProgram> programs) {
-        Members all = new Members(folder);
+    static Members initialMembers(Path directory, List<ServerProgram> programs) {
+        Members all = new Members(directory);
         programs.forEach(program -> all.members.add(all.make(program)));
         String cluster = all.members.stream()
                 .map(member -> member.name() + "=" + member.gate().url())
@@ -45,8 +45,8 @@ final class Members implements AutoCloseable {
     }
 
     /** Starts a new cluster and waits until all members are ready. */
-    static Members start(Path folder, int count) {
-        return founders(folder, count).start();
+    static Members start(Path directory, int count) {
+        return initialMembers(directory, count).start();
     }
 
     Members start() {
@@ -69,7 +69,7 @@ final class Members implements AutoCloseable {
         String name = "m" + made++;
         Ports ports = Ports.free();
         PeerGate gate = new PeerGate(ports.peer());
-        NodeSpec spec = NodeSpec.on(ports, program, folder.resolve(name))
+        NodeSpec spec = NodeSpec.on(ports, program, directory.resolve(name))
                 .flag("--name", name)
                 .flag("--initial-advertise-peer-urls", gate.url());
         return new Member(name, spec, gate);
@@ -110,7 +110,7 @@ final class Members implements AutoCloseable {
 
     /** Waits until a majority of the members agree on a leader, and returns it. */
     Member leader() {
-        return Eventually.get("a leader", Eventually.PATIENCE, this::leaderNow);
+        return Eventually.get("a leader", Eventually.TIMEOUT, this::leaderNow);
     }
 
     long term() {

@@ -30,7 +30,7 @@ final class Membership {
     /** Adds a member and configures it to join, without starting it. */
     Member add(boolean learner) {
         Member added = members.make();
-        patiently(
+        withRetries(
                 added + " is added",
                 client -> client.api()
                         .call(
@@ -53,7 +53,7 @@ final class Membership {
     }
 
     void promote(long id) {
-        patiently("promotion", client -> promote(client, id));
+        withRetries("promotion", client -> promote(client, id));
     }
 
     static MemberPromoteResponse promote(MemberClient client, long id) {
@@ -65,7 +65,7 @@ final class Membership {
     }
 
     void remove(long id) {
-        patiently("removal", client -> remove(client, id));
+        withRetries("removal", client -> remove(client, id));
     }
 
     static MemberRemoveResponse remove(MemberClient client, long id) {
@@ -88,19 +88,19 @@ final class Membership {
         T make(MemberClient client);
     }
 
-    private <T> T patiently(String what, Change<T> change) {
+    private <T> T withRetries(String what, Change<T> change) {
         try (MemberClient client = members.up().getFirst().client()) {
             Supplier<Optional<T>> attempt = () -> {
                 try {
                     return Optional.of(change.make(client));
                 } catch (StatusRuntimeException e) {
-                    if (!MemberClient.told(e).equals(NOT_YET)) {
+                    if (!MemberClient.describe(e).equals(NOT_YET)) {
                         throw e;
                     }
                     return Optional.empty();
                 }
             };
-            return Eventually.get(what, Eventually.PATIENCE, attempt);
+            return Eventually.get(what, Eventually.TIMEOUT, attempt);
         }
     }
 }

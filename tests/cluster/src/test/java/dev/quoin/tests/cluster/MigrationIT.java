@@ -29,7 +29,7 @@ class MigrationIT {
     private static final String FOLDERS = System.getProperty("quoin.migration.etcds", "");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private List<Peer> etcds;
 
@@ -52,7 +52,7 @@ class MigrationIT {
 
     @Test
     void migratesAndRollsBackWithTlsAndAuth() {
-        Certificates certificates = new Certificates(folder);
+        Certificates certificates = new Certificates(directory);
         try (Members members = members()) {
             certificates.require(members);
             members.start();
@@ -64,12 +64,12 @@ class MigrationIT {
     }
 
     private Members members() {
-        return Members.founders(folder, etcds.stream().map(Peer::server).toList());
+        return Members.initialMembers(directory, etcds.stream().map(Peer::server).toList());
     }
 
     private void thereAndBack(Members members) {
         System.out.println("-Dquoin.migration.seed=" + SEED);
-        Exchange exchange = new Exchange(
+        MemberConverter exchange = new MemberConverter(
                 etcds.stream().map(Peer::version).sorted().findFirst().orElseThrow());
         try (ControlPlane plane = ControlPlane.on(members, SEED)) {
             step(members, plane);
@@ -84,7 +84,7 @@ class MigrationIT {
     }
 
     private static void exchange(
-            Members members, ControlPlane plane, Exchange exchange, Member member, ServerProgram by) {
+            Members members, ControlPlane plane, MemberConverter exchange, Member member, ServerProgram by) {
         if (members.leader() == member) {
             plane.elect("shutdown of the leader " + member, member::stop);
         } else {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class MinorityIT {
     /** Longer than the member's 7 s request timeout, so that the member reports the error, but less than twice that. */
-    private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(12);
+    private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(12);
 
     private static final Duration LATER = Duration.ofSeconds(2);
 
@@ -29,31 +29,31 @@ class MinorityIT {
     private static final String KEY = "known/before";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void isolatedMembersServeOnlySerializableReads() {
-        try (Members members = Members.start(folder, 5)) {
+        try (Members members = Members.start(directory, 5)) {
             putBefore(members);
             Member leader = members.leader();
             Member follower = members.others(leader).getFirst();
             List<Member> isolated = List.of(leader, follower);
-            isolated.forEach(Member::retire);
+            isolated.forEach(Member::markUnavailable);
             isolated.forEach(member -> member.gate().cut());
             try (MemberClient client = members.leader().client()) {
                 client.put("on/the/majority", "too");
             }
-            isolated.parallelStream().forEach(MinorityIT::requireMinorityAnswers);
+            isolated.parallelStream().forEach(MinorityIT::requireMinorityResponses);
         }
     }
 
     @Test
     void lastOfThreeServesOnlySerializableReads() {
-        try (Members members = Members.start(folder, 3)) {
+        try (Members members = Members.start(directory, 3)) {
             long revision = putBefore(members);
             Member last = members.others(members.leader()).getFirst();
             members.others(last).forEach(Member::kill);
-            requireMinorityAnswers(last);
+            requireMinorityResponses(last);
             Member second = members.all().stream()
                     .filter(member -> !member.isUp())
                     .findFirst()
@@ -67,19 +67,19 @@ class MinorityIT {
 
     @Test
     void isolatedMembersCatchUpUnderLoad() {
-        try (Members members = Members.start(folder, 3);
+        try (Members members = Members.start(directory, 3);
                 Load load = Load.on(members)) {
             load.awaitPuts(PUTS);
             Member leader = members.leader();
             load.gap("isolation of the leader " + leader);
-            leader.retire();
+            leader.markUnavailable();
             leader.gate().cut();
             load.awaitGapEnd();
             load.awaitPuts(PUTS);
             comeBack(leader, members);
             load.awaitPuts(PUTS);
             Member follower = members.others(members.leader()).getFirst();
-            follower.retire();
+            follower.markUnavailable();
             follower.gate().cut();
             load.awaitPuts(PUTS);
             comeBack(follower, members);
@@ -103,8 +103,8 @@ class MinorityIT {
         }
     }
 
-    private static void requireMinorityAnswers(Member member) {
-        try (MemberClient client = member.client(CLIENT_PATIENCE)) {
+    private static void requireMinorityResponses(Member member) {
+        try (MemberClient client = member.client(CLIENT_TIMEOUT)) {
             assertThat(client.get(KEY, true)).isEqualTo("value");
             ByteString key = ByteString.copyFromUtf8(KEY);
             Message request = RangeRequest.newBuilder().setKey(key).build();
@@ -133,11 +133,11 @@ class MinorityIT {
         }
     }
 
-    private static String error(CompletableFuture<Message> answer) {
+    private static String error(CompletableFuture<Message> response) {
         try {
-            return "OK: " + answer.join();
+            return "OK: " + response.join();
         } catch (CompletionException e) {
-            return MemberClient.told(e.getCause());
+            return MemberClient.describe(e.getCause());
         }
     }
 }

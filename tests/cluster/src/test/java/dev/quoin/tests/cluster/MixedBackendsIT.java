@@ -30,7 +30,7 @@ class MixedBackendsIT {
     private static final int KEPT_REVISIONS = 500;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final List<MixedWorker> mixed = new ArrayList<>();
     private final List<Watcher> watchers = new ArrayList<>();
@@ -68,7 +68,7 @@ class MixedBackendsIT {
     }
 
     private Members members() {
-        Members members = Members.founders(folder, BACKENDS.size());
+        Members members = Members.initialMembers(directory, BACKENDS.size());
         for (int i = 0; i < BACKENDS.size(); i++) {
             members.get(i).spec().flag("--backend", BACKENDS.get(i));
         }

@@ -30,7 +30,7 @@ class MixedMembersIT {
     private static final int CHECK_SECONDS = Math.clamp(SECONDS / 60, 5, 30);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     static Stream<String> clusters() {
         return Stream.of(
@@ -46,7 +46,7 @@ class MixedMembersIT {
         List<ServerProgram> programs = kinds.chars()
                 .mapToObj(kind -> kind == 'e' ? peer.server() : ServerProgram.underTest())
                 .toList();
-        try (Members members = Members.founders(folder, programs)
+        try (Members members = Members.initialMembers(directory, programs)
                         .each(spec -> spec.flag("--snapshot-count", Integer.toString(Faults.LOG_ENTRIES))
                                 .flag(peer.flag("--snapshot-catchup-entries"), Integer.toString(Faults.LOG_ENTRIES))
                                 .flag(peer.flag("--corrupt-check-time"), CHECK_SECONDS + "s"))

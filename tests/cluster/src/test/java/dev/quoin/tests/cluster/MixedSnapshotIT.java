@@ -20,12 +20,12 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class MixedSnapshotIT {
     private static final int MEGABYTES = Integer.getInteger("quoin.mixedsnapshot.megabytes", 16);
-    private static final Duration PATIENCE = Duration.ofSeconds(60 + MEGABYTES / 4);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60 + MEGABYTES / 4);
     /** The number of retained log entries, small enough that a stopped member soon needs a snapshot. */
     private static final int LOG_ENTRIES = 100;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @ParameterizedTest
     @EnumSource
@@ -36,7 +36,7 @@ class MixedSnapshotIT {
         ServerProgram quoin = ServerProgram.underTest();
         boolean toEtcd = sending == ServerProgram.Kind.QUOIN;
         List<ServerProgram> programs = toEtcd ? List.of(quoin, quoin, etcd) : List.of(etcd, etcd, quoin);
-        try (Members members = Members.founders(folder, programs)
+        try (Members members = Members.initialMembers(directory, programs)
                 .each(spec -> spec.flag("--snapshot-count", Integer.toString(LOG_ENTRIES))
                         .flag(peer.flag("--snapshot-catchup-entries"), Integer.toString(LOG_ENTRIES))
                         .flag("--quota-backend-bytes", Long.toString(8L << 30)))
@@ -53,7 +53,7 @@ class MixedSnapshotIT {
 
     private static long fill(Member leader) {
         try (MemberClient client = leader.client()) {
-            Ballast.put(client, MEGABYTES);
+            BulkData.put(client, MEGABYTES);
             for (int i = 0; i < 3 * LOG_ENTRIES; i++) {
                 client.put("after", Integer.toString(i));
             }
@@ -64,11 +64,11 @@ class MixedSnapshotIT {
     private static void measure(Member sender, Member receiver, long revision) {
         ProcessMemory memory = new ProcessMemory(sender.node());
         long before = memory.residentMib();
-        memory.forgetPeak();
+        memory.resetPeak();
         long begun = System.nanoTime();
         receiver.launch();
-        receiver.awaitReady(PATIENCE);
-        Eventually.until(receiver + " catches up", PATIENCE, () -> receiver.revision() >= revision);
+        receiver.awaitReady(TIMEOUT);
+        Eventually.until(receiver + " catches up", TIMEOUT, () -> receiver.revision() >= revision);
         long millis = (System.nanoTime() - begun) / 1_000_000;
         Table table = new Table("from", "to", "ms", "sender before [MiB]", "its peak", "peak of the receiver");
         table.row(

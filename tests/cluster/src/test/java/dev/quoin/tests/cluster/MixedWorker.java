@@ -70,7 +70,7 @@ final class MixedWorker {
     private void put(String key) {
         String value = value();
         PutRequest request = request(key, value, 0);
-        if (ask(EtcdMethods.KV_PUT, request, PutResponse.class, key) != null) {
+        if (call(EtcdMethods.KV_PUT, request, PutResponse.class, key) != null) {
             expected.put(key, value);
         }
     }
@@ -79,7 +79,7 @@ final class MixedWorker {
         DeleteRangeRequest request = DeleteRangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
                 .build();
-        DeleteRangeResponse response = ask(EtcdMethods.KV_DELETE_RANGE, request, DeleteRangeResponse.class, key);
+        DeleteRangeResponse response = call(EtcdMethods.KV_DELETE_RANGE, request, DeleteRangeResponse.class, key);
         if (response != null) {
             String before = expected.put(key, "");
             assertThat(response.getDeleted())
@@ -96,7 +96,7 @@ final class MixedWorker {
         }
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         puts.forEach((key, value) -> txn.addSuccess(RequestOp.newBuilder().setRequestPut(request(key, value, 0))));
-        if (ask(
+        if (call(
                         EtcdMethods.KV_TXN,
                         txn.build(),
                         TxnResponse.class,
@@ -112,7 +112,7 @@ final class MixedWorker {
         LeaseGrantRequest grant = LeaseGrantRequest.newBuilder()
                 .setTTL(stays || random.nextBoolean() ? LONG_SECONDS : 1)
                 .build();
-        LeaseGrantResponse lease = ask(EtcdMethods.LEASE_GRANT, grant, LeaseGrantResponse.class);
+        LeaseGrantResponse lease = call(EtcdMethods.LEASE_GRANT, grant, LeaseGrantResponse.class);
         if (lease == null) {
             return;
         }
@@ -120,9 +120,9 @@ final class MixedWorker {
         String value = value();
         // During an election, a short lease may expire before the put uses it.
         if (grant.getTTL() < LONG_SECONDS) {
-            ask(EtcdMethods.KV_PUT, request(key, value, lease.getID()), PutResponse.class, key);
+            call(EtcdMethods.KV_PUT, request(key, value, lease.getID()), PutResponse.class, key);
             unknown.add(key);
-        } else if (ask(EtcdMethods.KV_PUT, request(key, value, lease.getID()), PutResponse.class, key) != null) {
+        } else if (call(EtcdMethods.KV_PUT, request(key, value, lease.getID()), PutResponse.class, key) != null) {
             expected.put(key, value);
             if (!stays) {
                 revoke(lease.getID(), key);
@@ -133,21 +133,21 @@ final class MixedWorker {
     private void revoke(long lease, String key) {
         LeaseRevokeRequest request =
                 LeaseRevokeRequest.newBuilder().setID(lease).build();
-        if (ask(EtcdMethods.LEASE_REVOKE, request, LeaseRevokeResponse.class, key) != null) {
+        if (call(EtcdMethods.LEASE_REVOKE, request, LeaseRevokeResponse.class, key) != null) {
             expected.put(key, "");
         }
     }
 
     /** Returns the response. If the request fails, returns null and stops using the keys. */
-    private <R extends Message> R ask(EtcdMethods method, Message request, Class<R> response, String... keys) {
-        Member member = client.turn();
+    private <R extends Message> R call(EtcdMethods method, Message request, Class<R> response, String... keys) {
+        Member member = client.nextMember();
         try {
             R answer = client.to(member).api().call(method, request, response);
             acknowledged++;
             return answer;
         } catch (StatusRuntimeException e) {
             failed++;
-            client.forget(member);
+            client.disconnect(member);
             for (String key : keys) {
                 unknown.add(key);
                 expected.remove(key);

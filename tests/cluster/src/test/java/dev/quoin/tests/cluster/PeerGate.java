@@ -54,8 +54,8 @@ final class PeerGate implements AutoCloseable {
     }
 
     /** Waits until the link is cut. */
-    synchronized void awaitCut(Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    synchronized void awaitCut(Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (!cut) {
             long left = deadline - System.nanoTime();
             if (left <= 0) {

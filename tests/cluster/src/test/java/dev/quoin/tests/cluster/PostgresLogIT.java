@@ -23,7 +23,7 @@ class PostgresLogIT {
     private static final String STANDBY = "standby";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void losesNothing() throws IOException {
@@ -41,7 +41,7 @@ class PostgresLogIT {
                 load.awaitPuts(100);
                 if (members.term() > term + 1) {
                     // If a running leader is replaced, its in-flight writes fail.
-                    load.excuse("unplanned leader change", begun);
+                    load.tolerate("unplanned leader change", begun);
                 }
             }
             load.verify();
@@ -49,8 +49,8 @@ class PostgresLogIT {
     }
 
     private Members start(String hosts) throws IOException {
-        Path password = Files.writeString(folder.resolve("password"), PostgresServer.PASSWORD);
-        return Members.founders(folder, 3)
+        Path password = Files.writeString(directory.resolve("password"), PostgresServer.PASSWORD);
+        return Members.initialMembers(directory, 3)
                 .each(spec -> spec.flag("--plugin-dir", PLUGINS.toAbsolutePath().toString())
                         .flag("--consensus", "shared-log")
                         .flag("--log", "postgres")
@@ -67,6 +67,6 @@ class PostgresLogIT {
         standby.promote();
         primary.follow(standby, STANDBY);
         members.all().forEach(member -> Eventually.until(member + " finds the primary", member::readsLinearizably));
-        load.excuse("kill of the primary", killed);
+        load.tolerate("kill of the primary", killed);
     }
 }

@@ -23,12 +23,12 @@ class ReplaceMemberIT {
     private static final Pattern PRINTED = Pattern.compile("(ETCD_[A-Z_]+)=\"(.*)\"");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void replacesFailedLeader() {
         Assumptions.assumeTrue(Peer.find().isPresent(), Peer.missing());
-        try (Members members = Members.start(folder, SIZE);
+        try (Members members = Members.start(directory, SIZE);
                 Load load = Load.on(members)) {
             Member failing = members.leader();
             String id = Long.toHexString(failing.id());
@@ -60,7 +60,7 @@ class ReplaceMemberIT {
         // Retry, because a newly elected leader may not have been connected to its peers for long enough.
         String printed = Eventually.get(
                 "member add",
-                Eventually.PATIENCE,
+                Eventually.TIMEOUT,
                 () -> java.util.Optional.of(
                                 etcdctl(members).run("member", "add", replacement.name(), "--peer-urls=" + url))
                         .filter(result -> !result.errors().contains("unhealthy cluster"))

@@ -18,11 +18,11 @@ class ServingIT {
     private static final int SIZE = 3;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void everyMemberServesAllWrites() {
-        try (Members members = Members.start(folder, SIZE)) {
+        try (Members members = Members.start(directory, SIZE)) {
             for (Member member : members.all()) {
                 try (MemberClient client = member.client()) {
                     members.awaitRevision(client.put("first/" + member, member.name()));

@@ -30,7 +30,7 @@ class SmallVolumeSnapshotIT {
         Optional<LoopVolume> mounted = LoopVolume.mount(directory.resolve("m0"), MEGABYTES * 5 / 2);
         Assumptions.assumeTrue(mounted.isPresent(), LoopVolume.NOT_ALLOWED);
         try (LoopVolume volume = mounted.get();
-                Members members = Members.founders(directory, 3)
+                Members members = Members.initialMembers(directory, 3)
                         .each(spec -> spec.flag("--backend", BACKEND)
                                 .flag("--snapshot-count", "10")
                                 .flag("--snapshot-catchup-entries", "10")
@@ -45,13 +45,13 @@ class SmallVolumeSnapshotIT {
             Path ballast = volume.directory().resolve("ballast");
             long free = Files.getFileStore(volume.directory()).getUsableSpace();
             new Command(List.of("fallocate", "-l", Long.toString(free - (MEGABYTES / 2L << 20)), ballast.toString()))
-                    .run("", Eventually.PATIENCE)
+                    .run("", Eventually.TIMEOUT)
                     .expectSuccess();
             small.launch();
             Eventually.until("a refusal for lack of space", () -> small.timesLogged("refused a snapshot") > 0);
             Files.delete(ballast);
 
-            small.awaitReady(Eventually.PATIENCE);
+            small.awaitReady(Eventually.TIMEOUT);
             members.requireEqualHashes(revision);
         }
     }

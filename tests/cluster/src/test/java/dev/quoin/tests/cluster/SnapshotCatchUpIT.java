@@ -27,7 +27,7 @@ class SnapshotCatchUpIT {
     private static final int SLICE_MEGABYTES = 64;
     private static final int MEGABYTES = Integer.getInteger("quoin.snapshot.megabytes", SLICE_MEGABYTES);
     private static final int KILL_MEGABYTES = Integer.getInteger("quoin.snapshot.kill.megabytes", SLICE_MEGABYTES);
-    private static final Duration PATIENCE = Duration.ofSeconds(60 + Math.max(MEGABYTES, KILL_MEGABYTES) / 4);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60 + Math.max(MEGABYTES, KILL_MEGABYTES) / 4);
 
     /** The number of retained log entries, small enough that a stopped member soon needs a snapshot. */
     private static final int LOG_ENTRIES = 100;
@@ -43,7 +43,7 @@ class SnapshotCatchUpIT {
     private static final String SENDING = "sending snapshot at index";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final Table memory = new Table("member", "resident before [MiB]", "peak during [MiB]");
 
@@ -56,10 +56,10 @@ class SnapshotCatchUpIT {
                 Member slow = fallBehind(members, load);
                 ProcessMemory sender = new ProcessMemory(leader.node());
                 long before = sender.residentMib();
-                sender.forgetPeak();
+                sender.resetPeak();
                 long began = System.nanoTime();
                 slow.launch();
-                slow.awaitReady(PATIENCE);
+                slow.awaitReady(TIMEOUT);
                 catchUp(slow, members);
                 System.out.printf(
                         "%d MB by snapshot in %d s%n", MEGABYTES, (System.nanoTime() - began) / 1_000_000_000L);
@@ -95,7 +95,7 @@ class SnapshotCatchUpIT {
                 sender.kill();
                 slow.gate().heal();
                 load.awaitGapEnd();
-                slow.awaitReady(PATIENCE);
+                slow.awaitReady(TIMEOUT);
                 catchUp(slow, members);
                 requireSentOnce(members.leader(), slow);
                 sender.start();
@@ -106,7 +106,7 @@ class SnapshotCatchUpIT {
     }
 
     private Members members() {
-        return Members.founders(folder, 3)
+        return Members.initialMembers(directory, 3)
                 .each(spec -> spec.flag("--snapshot-count", Integer.toString(LOG_ENTRIES))
                         .flag("--snapshot-catchup-entries", Integer.toString(LOG_ENTRIES))
                         .flag("--raft-segment-bytes", "64KiB")
@@ -120,7 +120,7 @@ class SnapshotCatchUpIT {
 
     private static long fill(Members members, int megabytes) {
         try (MemberClient client = members.leader().client()) {
-            Ballast.put(client, megabytes);
+            BulkData.put(client, megabytes);
             long revision = client.revision();
             members.awaitRevision(revision);
             return revision;
@@ -170,7 +170,7 @@ class SnapshotCatchUpIT {
     private static void beginAndStop(Member slow) {
         slow.gate().cutAfter((long) KILL_MEGABYTES << 19);
         slow.launch();
-        slow.gate().awaitCut(PATIENCE);
+        slow.gate().awaitCut(TIMEOUT);
     }
 
     private static void catchUp(Member slow, Members members) {
@@ -179,7 +179,7 @@ class SnapshotCatchUpIT {
                 .findFirst()
                 .orElseThrow()
                 .revision();
-        Eventually.until(slow + " catches up", PATIENCE, () -> slow.revision() >= now);
+        Eventually.until(slow + " catches up", TIMEOUT, () -> slow.revision() >= now);
     }
 
     /**

@@ -26,15 +26,15 @@ class TracesIT {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void tracesOnePutAcrossThreeMembers() {
         Optional<Path> program = Collector.program();
         Assumptions.assumeTrue(program.isPresent(), "no collector named by -Dquoin.collector");
         try (Collector collector =
-                        Collector.start(program.get(), folder, Ports.free().client());
-                Members members = Members.founders(folder, 3)) {
+                        Collector.start(program.get(), directory, Ports.free().client());
+                Members members = Members.initialMembers(directory, 3)) {
             members.all()
                     .forEach(member -> member.spec()
                             .flag("--enable-distributed-tracing", "true")
@@ -56,9 +56,9 @@ class TracesIT {
             Eventually.until(
                     "all spans",
                     () -> of(collector, PUT).size() >= 9 && of(collector, GET).size() >= 2);
-            List<Collector.Seen> spans = of(collector, PUT);
+            List<Collector.Span> spans = of(collector, PUT);
             spans.forEach(System.out::println);
-            Collector.Seen call = spans.stream()
+            Collector.Span call = spans.stream()
                     .filter(span -> span.parent().equals(CLIENT))
                     .findFirst()
                     .orElseThrow();
@@ -73,18 +73,18 @@ class TracesIT {
                     .forEach(member -> assertThat(names(spans, member)).containsExactlyInAnyOrder("log", "apply"));
             assertThat(names(of(collector, GET), follower))
                     .containsExactlyInAnyOrder("etcdserverpb.KV/Range", "read-barrier");
-            assertThat(collector.spans()).extracting(Collector.Seen::trace).containsOnly(PUT, GET);
+            assertThat(collector.spans()).extracting(Collector.Span::trace).containsOnly(PUT, GET);
         }
     }
 
-    private static List<String> names(List<Collector.Seen> spans, Member member) {
+    private static List<String> names(List<Collector.Span> spans, Member member) {
         return spans.stream()
                 .filter(span -> span.member().equals(member.name()))
-                .map(Collector.Seen::name)
+                .map(Collector.Span::name)
                 .toList();
     }
 
-    private static List<Collector.Seen> of(Collector collector, String trace) {
+    private static List<Collector.Span> of(Collector collector, String trace) {
         return collector.spans().stream()
                 .filter(span -> span.trace().equals(trace))
                 .toList();

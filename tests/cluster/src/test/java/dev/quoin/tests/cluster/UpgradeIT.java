@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * entries. {@code -Dquoin.former.backends=…} selects the backends.
  */
 class UpgradeIT {
-    private static final List<Path> FORMER = Arrays.stream(
+    private static final List<Path> PREVIOUS = Arrays.stream(
                     System.getProperty("quoin.former", "").split(File.pathSeparator))
             .filter(text -> !text.isEmpty())
             .map(Path::of)
@@ -33,49 +33,49 @@ class UpgradeIT {
             List.of(System.getProperty("quoin.former.backends", "rocksdb").split(","));
     private static final int SIZE = 3;
     private static final int PUTS = 200;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void previousDistributionsExist() {
         Assumptions.assumeFalse(
-                FORMER.isEmpty(),
+                PREVIOUS.isEmpty(),
                 "no former distribution: build one with tests/cluster/former, and name it with" + " -Dquoin.former");
-        assertThat(FORMER)
+        assertThat(PREVIOUS)
                 .allSatisfy(path -> assertThat(path.resolve("bin/quoin")).isExecutable());
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("cases")
-    void rollingUpgradeLosesNoWrites(Path former, String backend) {
-        ServerProgram today = ServerProgram.underTest();
-        try (Members members = Members.founders(folder, SIZE)
-                        .each(spec -> spec.program(ServerProgram.quoin(former)).flag("--backend", backend))
+    void rollingUpgradeLosesNoWrites(Path previous, String backend) {
+        ServerProgram current = ServerProgram.underTest();
+        try (Members members = Members.initialMembers(directory, SIZE)
+                        .each(spec -> spec.program(ServerProgram.quoin(previous)).flag("--backend", backend))
                         .start();
                 Load load = Load.on(members, members.get(0).revision())) {
             for (Member member : members.all()) {
-                replace(member, today, load);
+                replace(member, current, load);
                 members.requireEqualHashes(member.revision());
             }
             load.verify();
             // Later releases support table format 3.
-            if (former.toString().contains("2faccaae")) {
-                isRefusedBy(former, members.get(0));
+            if (previous.toString().contains("2faccaae")) {
+                isRefusedBy(previous, members.get(0));
             }
         }
     }
 
     /** Checks that the old version rejects the upgraded data, to which it would otherwise apply its old rules. */
-    private static void isRefusedBy(Path former, Member member) {
+    private static void isRefusedBy(Path previous, Member member) {
         Eventually.until(
                 "the cluster upgrades its data format",
                 () -> member.node().log().soFar().stream()
                         .anyMatch(line -> line.contains("earlier versions of Quoin cannot open its data")));
         member.stop();
         CommandResult start =
-                member.spec().program(ServerProgram.quoin(former)).command().run("", PATIENCE);
+                member.spec().program(ServerProgram.quoin(previous)).command().run("", TIMEOUT);
         assertThat(start.exitCode()).isEqualTo(1);
         assertThat(start.errors()).contains("the data has format 3, but this version reads format 2");
     }
@@ -91,6 +91,6 @@ class UpgradeIT {
     }
 
     static Stream<Arguments> cases() {
-        return FORMER.stream().flatMap(former -> BACKENDS.stream().map(backend -> Arguments.of(former, backend)));
+        return PREVIOUS.stream().flatMap(previous -> BACKENDS.stream().map(backend -> Arguments.of(previous, backend)));
     }
 }

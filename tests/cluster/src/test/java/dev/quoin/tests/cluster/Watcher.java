@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
 /** Watches all keys on one member, and resumes after the last received revision if the stream breaks. */
 final class Watcher {
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
-    private static final long LOOK_AGAIN_NANOS = 20_000_000;
+    private static final long POLL_NANOS = 20_000_000;
 
     private final Member member;
     private final List<String> events = new ArrayList<>();
@@ -40,7 +40,7 @@ final class Watcher {
     /** Watches until the stream breaks. */
     void watch() {
         if (!member.isUp()) {
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
             return;
         }
         try (MemberClient client = member.client();

@@ -12,33 +12,33 @@ final class Workers implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(Long.getLong("quoin.cluster.pause", 0));
 
     private final List<Thread> threads = new ArrayList<>();
-    private final AtomicReference<Throwable> wrong = new AtomicReference<>();
-    private volatile boolean ending;
+    private final AtomicReference<Throwable> firstFailure = new AtomicReference<>();
+    private volatile boolean stopping;
 
     void begin(String name, Runnable step) {
         threads.add(Thread.ofPlatform().name("load-" + name).start(() -> {
             try {
-                while (!ending) {
+                while (!stopping) {
                     step.run();
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
             } catch (Throwable e) {
-                wrong.compareAndSet(null, e);
+                firstFailure.compareAndSet(null, e);
             }
         }));
     }
 
     /** @throws AssertionError if a worker has failed */
     void check() {
-        if (wrong.get() != null) {
-            throw new AssertionError("a client failed", wrong.get());
+        if (firstFailure.get() != null) {
+            throw new AssertionError("a client failed", firstFailure.get());
         }
     }
 
     /** Stops each worker after its current step. */
     @Override
     public void close() {
-        ending = true;
+        stopping = true;
         for (Thread thread : threads) {
             try {
                 thread.join();

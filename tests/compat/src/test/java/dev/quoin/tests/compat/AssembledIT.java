@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class AssembledIT {
     private static final int SETS = Integer.getInteger("quoin.assembled.sets", 0);
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Pattern PART = Pattern.compile("\"kind\":\"([a-z-]+)\",\"name\":\"([a-z]+)\"");
 
     /** An optional plugin that is not part of the distribution. */
@@ -80,14 +80,14 @@ class AssembledIT {
                 .forEach(plugin ->
                         words.add("--plugin=" + plugin.toAbsolutePath().normalize()));
         System.out.println(set.name() + "\n"
-                + new Command(words).run("", PATIENCE).expectSuccess().text());
+                + new Command(words).run("", TIMEOUT).expectSuccess().text());
         return new ServerProgram(ServerProgram.Kind.QUOIN, home.resolve("bin/quoin"));
     }
 
     /** Returns the distribution's plugins, excluding the built-in ones. */
     private static List<String> parts(ServerProgram program) {
         String listed = new Command(List.of(program.executable().toString(), "plugins", "--json"))
-                .run("", PATIENCE)
+                .run("", TIMEOUT)
                 .expectSuccess()
                 .text();
         return PART.matcher(listed)

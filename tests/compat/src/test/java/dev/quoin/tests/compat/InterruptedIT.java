@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * signal is sent. The command must then behave like etcdctl, which has already requested the lock by that time.
  */
 class InterruptedIT {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     @TempDir
     Path folder;
@@ -40,7 +40,7 @@ class InterruptedIT {
     @BeforeEach
     void open() throws IOException {
         gate = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        gate.setSoTimeout(PATIENCE_SECONDS * 1000);
+        gate.setSoTimeout(TIMEOUT_SECONDS * 1000);
     }
 
     @AfterEach
@@ -51,7 +51,7 @@ class InterruptedIT {
         }
     }
 
-    private Process start(String patience, String... words) throws IOException {
+    private Process start(String timeout, String... words) throws IOException {
         Path tool = ServerProgram.underTest()
                 .executable()
                 .resolve("../../compat/bin/etcdctl")
@@ -59,7 +59,7 @@ class InterruptedIT {
         List<String> all = new ArrayList<>(List.of(
                 tool.toString(),
                 "--endpoints=127.0.0.1:" + gate.getLocalPort(),
-                "--dial-timeout=" + patience,
+                "--dial-timeout=" + timeout,
                 "--command-timeout=1m"));
         all.addAll(List.of(words));
         ProcessBuilder command = new ProcessBuilder(all);
@@ -98,7 +98,7 @@ class InterruptedIT {
 
     private static String ending(Process process) throws IOException, InterruptedException {
         try {
-            assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS))
+            assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .as("it ends")
                     .isTrue();
             String output = new String(process.getInputStream().readAllBytes(), UTF_8);

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the same assertions against the lock and election services of Quoin and etcd. */
 class LockAndElectionIT {
-    private static final int LOOKS = 200;
-    private static final long LOOK_MILLIS = 50;
+    private static final int MAX_POLLS = 200;
+    private static final long POLL_MILLIS = 50;
 
     @TempDir
     private Path folder;
@@ -159,10 +159,10 @@ class LockAndElectionIT {
                 .setCountOnly(true)
                 .build();
         long seen = -1;
-        for (int i = 0; i < LOOKS && seen != count; i++) {
+        for (int i = 0; i < MAX_POLLS && seen != count; i++) {
             seen = client.call(EtcdMethods.KV_RANGE, keys, RangeResponse.class).getCount();
             if (seen != count) {
-                LockSupport.parkNanos(LOOK_MILLIS * 1_000_000);
+                LockSupport.parkNanos(POLL_MILLIS * 1_000_000);
             }
         }
         assertThat(seen).as("keys below " + prefix).isEqualTo(count);

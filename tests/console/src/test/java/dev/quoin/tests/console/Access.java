@@ -9,34 +9,34 @@ enum Access {
     /** No authentication and no TLS. */
     OPEN {
         @Override
-        Cluster found(Path folder) {
-            return Cluster.start(folder);
+        Cluster found(Path directory) {
+            return Cluster.start(directory);
         }
 
         @Override
-        void enter(Visit visit) {
+        void enter(BrowserSession session) {
             // No login is needed.
         }
     },
     /** Password authentication over TLS. */
     GUARDED {
         @Override
-        Cluster found(Path folder) {
-            return Guarded.start(folder);
+        Cluster found(Path directory) {
+            return SecureClusters.start(directory);
         }
 
         @Override
-        void enter(Visit visit) {
-            visit.logIn("root", Guarded.PASSWORD);
+        void enter(BrowserSession session) {
+            session.logIn("root", SecureClusters.PASSWORD);
             // Navigating away before the login completes would lose the session.
-            visit.button("Log out").waitFor();
+            session.button("Log out").waitFor();
         }
     };
 
-    abstract Cluster found(Path folder);
+    abstract Cluster found(Path directory);
 
     /** Logs in, if the cluster requires it. */
-    abstract void enter(Visit visit);
+    abstract void enter(BrowserSession session);
 
     /** Starts three members in a new subdirectory. */
     Cluster start(Path parent) throws IOException {

@@ -23,20 +23,20 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests authentication with a browser's client certificate. */
 class CertificatesIT {
     @TempDir
-    Path folder;
+    Path directory;
 
     private final Authority authority = Authority.named("ca");
 
     @Test
     void logsInWithClientCertificate() throws IOException {
         assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
-        Files.writeString(folder.resolve("ca.crt"), authority.pem());
-        authority.certificate("member").hosts("127.0.0.1").issue().write(folder, "member");
+        Files.writeString(directory.resolve("ca.crt"), authority.pem());
+        authority.certificate("member").hosts("127.0.0.1").issue().write(directory, "member");
         IssuedCertificate root =
-                authority.certificate("root").forClients().issue().write(folder, "root");
+                authority.certificate("root").forClients().issue().write(directory, "root");
         try (Chromium chromium = Chromium.start();
                 Cluster cluster = Cluster.secure(
-                        folder,
+                        directory,
                         spec -> spec.flag("--cert-file", file("member.crt"))
                                 .flag("--key-file", file("member.key"))
                                 .flag("--trusted-ca-file", file("ca.crt"))
@@ -46,12 +46,12 @@ class CertificatesIT {
                     .setCert(bytes(root.pem()))
                     .setKey(bytes(root.keyPem()));
             Browser.NewContextOptions options = new Browser.NewContextOptions().setClientCertificates(List.of(shown));
-            try (Visit visit = new Visit(chromium, cluster.url(0), options).open("cluster")) {
-                visit.sees("by certificate");
-                visit.sees("All 3 members are reachable.");
-                visit.sees("client:");
-                visit.go("Users");
-                assertThat(visit.page().getByRole(AriaRole.TABLE).first()).containsText("root");
+            try (BrowserSession session = new BrowserSession(chromium, cluster.url(0), options).open("cluster")) {
+                session.awaitText("by certificate");
+                session.awaitText("All 3 members are reachable.");
+                session.awaitText("client:");
+                session.go("Users");
+                assertThat(session.page().getByRole(AriaRole.TABLE).first()).containsText("root");
             }
         }
     }
@@ -61,15 +61,15 @@ class CertificatesIT {
         SslContext tls = GrpcSslContexts.forClient()
                 .trustManager(authority.certificate())
                 .keyManager(
-                        folder.resolve("root.crt").toFile(),
-                        folder.resolve("root.key").toFile())
+                        directory.resolve("root.crt").toFile(),
+                        directory.resolve("root.key").toFile())
                 .build();
         cluster.reachBy(ports -> new ApiClient(ports, Duration.ofSeconds(60), tls));
-        Guarded.enableUsers(cluster);
+        SecureClusters.enableUsers(cluster);
     }
 
     private String file(String name) {
-        return folder.resolve(name).toString();
+        return directory.resolve(name).toString();
     }
 
     private static byte[] bytes(String pem) {

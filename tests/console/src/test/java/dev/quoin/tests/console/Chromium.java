@@ -17,7 +17,7 @@ final class Chromium implements AutoCloseable {
     static final String MISSING = "no Chromium: install the package chromium, or set -Dquoin.chromium=FILE";
 
     /** The timeout for every wait, long enough for a slow machine. */
-    static final double PATIENCE_MILLIS = 30_000;
+    static final double TIMEOUT_MILLIS = 30_000;
 
     /**
      * Executable names in order of preference. The headless shell renders pages like the full browser, without its UI.
@@ -32,7 +32,7 @@ final class Chromium implements AutoCloseable {
     private final Browser browser;
 
     private Chromium(Path program) {
-        PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
+        PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
         playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         browser = playwright
@@ -50,7 +50,7 @@ final class Chromium implements AutoCloseable {
         }
         String[] folders = System.getenv().getOrDefault("PATH", "").split(File.pathSeparator);
         return NAMES.stream()
-                .flatMap(name -> Stream.of(folders).map(folder -> Path.of(folder, name)))
+                .flatMap(name -> Stream.of(folders).map(directory -> Path.of(directory, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
     }

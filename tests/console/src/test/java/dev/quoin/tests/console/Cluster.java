@@ -28,7 +28,7 @@ final class Cluster implements AutoCloseable {
     private final String scheme;
     private Function<Ports, ApiClient> clients = ApiClient::new;
 
-    private Cluster(Path folder, String scheme, Consumer<NodeSpec> settings) {
+    private Cluster(Path directory, String scheme, Consumer<NodeSpec> settings) {
         this.scheme = scheme;
         List<Ports> ports =
                 IntStream.range(0, COUNT).mapToObj(i -> Ports.free()).toList();
@@ -36,7 +36,7 @@ final class Cluster implements AutoCloseable {
                 .mapToObj(i -> "m" + i + "=" + ports.get(i).peerUrl())
                 .collect(Collectors.joining(","));
         specs = IntStream.range(0, COUNT)
-                .mapToObj(i -> NodeSpec.on(ports.get(i), ServerProgram.underTest(), folder.resolve("m" + i))
+                .mapToObj(i -> NodeSpec.on(ports.get(i), ServerProgram.underTest(), directory.resolve("m" + i))
                         .flag("--name", "m" + i)
                         .flag("--initial-cluster", cluster)
                         .flag("--listen-client-urls", url(ports.get(i)))
@@ -49,8 +49,8 @@ final class Cluster implements AutoCloseable {
         nodes.forEach(node -> node.awaitReady(START));
     }
 
-    static Cluster start(Path folder) {
-        return new Cluster(folder, "http", spec -> {});
+    static Cluster start(Path directory) {
+        return new Cluster(directory, "http", spec -> {});
     }
 
     /**
@@ -58,8 +58,8 @@ final class Cluster implements AutoCloseable {
      *
      * @param settings sets the certificate flags
      */
-    static Cluster secure(Path folder, Consumer<NodeSpec> settings) {
-        return new Cluster(folder, "https", settings);
+    static Cluster secure(Path directory, Consumer<NodeSpec> settings) {
+        return new Cluster(directory, "https", settings);
     }
 
     private String url(Ports ports) {
@@ -92,7 +92,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Makes one call to the first member. */
-    Message ask(EtcdMethods method, Message request) {
+    Message call(EtcdMethods method, Message request) {
         try (ApiClient client = client(0)) {
             return client.call(method, request, method.response().getClass());
         }
@@ -107,7 +107,7 @@ final class Cluster implements AutoCloseable {
     }
 
     void put(ByteString key, ByteString value) {
-        ask(
+        call(
                 EtcdMethods.KV_PUT,
                 PutRequest.newBuilder().setKey(key).setValue(value).build());
     }

@@ -40,20 +40,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(Access.class)
 class ClusterIT {
     @TempDir
-    static Path folder;
+    static Path directory;
 
     @Parameter
     Access access;
 
     private static Chromium chromium;
     private static Cluster cluster;
-    private Visit visit;
+    private BrowserSession session;
 
     @BeforeParameterizedClassInvocation
     static void start(Access access) throws IOException {
         assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
         chromium = Chromium.start();
-        cluster = access.start(folder);
+        cluster = access.start(directory);
         cluster.put("/app/greeting", "hello");
     }
 
@@ -67,103 +67,103 @@ class ClusterIT {
 
     @BeforeEach
     void open() {
-        visit = new Visit(chromium, cluster.url(0)).open("cluster");
-        access.enter(visit);
+        session = new BrowserSession(chromium, cluster.url(0)).open("cluster");
+        access.enter(session);
     }
 
     @AfterEach
     void close() {
-        if (visit != null) {
-            visit.close();
+        if (session != null) {
+            session.close();
         }
     }
 
     private Locator row(String text) {
-        return visit.page().getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText(text));
+        return session.page().getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText(text));
     }
 
     @Test
     void rootPageLinksToConsole() {
-        visit.page().navigate(cluster.url(0) + "/");
-        visit.link("The console").click();
-        visit.sees("All 3 members are reachable.");
-        visit.sees("started the last election");
+        session.page().navigate(cluster.url(0) + "/");
+        session.link("The console").click();
+        session.awaitText("All 3 members are reachable.");
+        session.awaitText("started the last election");
         assertThat(row("this member")).containsText("m0");
-        visit.sees("Requests since the members started");
+        session.awaitText("Requests since the members started");
     }
 
     @Test
     void reportsUnreachableMember() {
-        visit.sees("All 3 members are reachable.");
+        session.awaitText("All 3 members are reachable.");
         cluster.node(2).kill();
-        visit.sees("m2 is unreachable.");
-        visit.sees("connection failed");
+        session.awaitText("m2 is unreachable.");
+        session.awaitText("connection failed");
         cluster.restart(2);
-        visit.sees("All 3 members are reachable.");
+        session.awaitText("All 3 members are reachable.");
     }
 
     @Test
     void reconnectsAfterMemberRestart() {
-        try (Visit other = new Visit(chromium, cluster.url(1)).open("cluster")) {
+        try (BrowserSession other = new BrowserSession(chromium, cluster.url(1)).open("cluster")) {
             access.enter(other);
-            other.sees("All 3 members are reachable.");
+            other.awaitText("All 3 members are reachable.");
             cluster.node(1).kill();
-            other.sees("This member is not responding.");
+            other.awaitText("This member is not responding.");
             cluster.restart(1);
-            other.sees("All 3 members are reachable.");
+            other.awaitText("All 3 members are reachable.");
         }
     }
 
     @Test
     void transfersLeadership() {
-        Locator button = visit.page().getByText("Make leader").first();
+        Locator button = session.page().getByText("Make leader").first();
         String name = String.valueOf(button.getAttribute("aria-label")).replaceAll("Make (m\\d) leader", "$1");
         button.click();
-        visit.confirm("Make leader");
-        visit.hears(name + " is the leader.");
-        visit.sees(name + " is the leader.");
-        visit.sees("the leader handed over");
+        session.confirm("Make leader");
+        session.awaitAnnouncement(name + " is the leader.");
+        session.awaitText(name + " is the leader.");
+        session.awaitText("the leader handed over");
     }
 
     @Test
     void showsRecentRates() {
         // The member needs two metric samples, 10 seconds apart.
-        visit.page()
+        session.page()
                 .locator(".plot canvas")
                 .first()
-                .waitFor(new Locator.WaitForOptions().setTimeout(3 * Chromium.PATIENCE_MILLIS));
-        assertThat(visit.page().locator(".plot canvas")).hasCount(2);
-        visit.page().getByText("As a table").first().click();
-        visit.sees("Deletions");
+                .waitFor(new Locator.WaitForOptions().setTimeout(3 * Chromium.TIMEOUT_MILLIS));
+        assertThat(session.page().locator(".plot canvas")).hasCount(2);
+        session.page().getByText("As a table").first().click();
+        session.awaitText("Deletions");
     }
 
     @Test
     void disarmsAlarm() {
-        long member = ((StatusResponse) cluster.ask(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))
+        long member = ((StatusResponse) cluster.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))
                 .getHeader()
                 .getMemberId();
-        cluster.ask(
+        cluster.call(
                 EtcdMethods.MAINTENANCE_ALARM,
                 AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.ACTIVATE)
                         .setAlarm(AlarmType.NOSPACE)
                         .setMemberID(member)
                         .build());
-        visit.sees("NOSPACE");
-        visit.button("Disarm").click();
-        visit.confirm("Disarm");
-        visit.hears("NOSPACE is disarmed.");
-        assertThat(visit.page().locator(".alarm")).hasCount(0);
+        session.awaitText("NOSPACE");
+        session.button("Disarm").click();
+        session.confirm("Disarm");
+        session.awaitAnnouncement("NOSPACE is disarmed.");
+        assertThat(session.page().locator(".alarm")).hasCount(0);
     }
 
     @Test
     void compactsStoreAndDownloadsBackup() throws IOException {
-        visit.button("Compact").click();
-        visit.page().getByLabel("Up to revision").fill("2");
-        visit.confirm("Compact");
-        visit.hears("Compacted up to revision 2.");
-        visit.button("Download a backup").click();
-        Download file = visit.page().waitForDownload(() -> visit.confirm("Download"));
+        session.button("Compact").click();
+        session.page().getByLabel("Up to revision").fill("2");
+        session.confirm("Compact");
+        session.awaitAnnouncement("Compacted up to revision 2.");
+        session.button("Download a backup").click();
+        Download file = session.page().waitForDownload(() -> session.confirm("Download"));
         Assertions.assertThat(file.suggestedFilename()).endsWith(".db");
         Assertions.assertThat(Files.size(file.path())).isGreaterThan(4 << 10);
     }
@@ -171,22 +171,22 @@ class ClusterIT {
     @Test
     void revokesLease() {
         long lease = grant();
-        cluster.ask(
+        cluster.call(
                 EtcdMethods.KV_PUT,
                 PutRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("/app/leased"))
                         .setLease(lease)
                         .build());
-        visit.go("Leases");
-        visit.sees("/app/leased");
+        session.go("Leases");
+        session.awaitText("/app/leased");
         row(Long.toHexString(lease)).getByText("Revoke").click();
-        visit.confirm("Revoke");
-        visit.hears("Lease revoked.");
+        session.confirm("Revoke");
+        session.awaitAnnouncement("Lease revoked.");
         assertThat(row(Long.toHexString(lease))).hasCount(0);
     }
 
     private static long grant() {
-        return ((LeaseGrantResponse) cluster.ask(
+        return ((LeaseGrantResponse) cluster.call(
                         EtcdMethods.LEASE_GRANT,
                         LeaseGrantRequest.newBuilder().setTTL(600).build()))
                 .getID();
@@ -195,7 +195,7 @@ class ClusterIT {
     @Test
     void showsLockHolders() {
         long lease = grant();
-        cluster.ask(
+        cluster.call(
                 EtcdMethods.LOCK_LOCK,
                 LockRequest.newBuilder()
                         .setName(ByteString.copyFromUtf8("/locks/backup"))
@@ -203,7 +203,7 @@ class ClusterIT {
                         .build());
         cluster.put(
                 "/registry/leases/kube-system/scheduler", KubernetesObjects.lease("scheduler", "scheduler-on-node-1"));
-        visit.go("Locks");
+        session.go("Locks");
         assertThat(row("/locks/backup")).containsText(Long.toHexString(lease));
         assertThat(row("default/scheduler")).containsText("scheduler-on-node-1");
     }
@@ -217,8 +217,8 @@ class ClusterIT {
                 ApiStream stream = client.open(EtcdMethods.WATCH)) {
             stream.send(watch);
             stream.next(WatchResponse.class);
-            visit.go("Watches");
-            assertThat(visit.page().locator("section").filter(new Locator.FilterOptions().setHasText("m2")))
+            session.go("Watches");
+            assertThat(session.page().locator("section").filter(new Locator.FilterOptions().setHasText("m2")))
                     .containsText("/app/greeting");
         }
     }

@@ -37,20 +37,20 @@ class KeysIT {
     private static final String MARKUP = "/app/<img src=x onerror=alert(1)>";
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
     @Parameter
     Access access;
 
     private static Chromium chromium;
     private static Cluster cluster;
-    private Visit visit;
+    private BrowserSession session;
 
     @BeforeParameterizedClassInvocation
     static void start(Access access) throws IOException {
         assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
         chromium = Chromium.start();
-        cluster = access.start(folder);
+        cluster = access.start(directory);
         cluster.put("/app/config", "{\"limit\":9007199254740993,\"name\":\"first\"}");
         cluster.put("/app/config", "{\"limit\":9007199254740993,\"name\":\"second\"}");
         cluster.put("/app/greeting", "hello");
@@ -74,24 +74,24 @@ class KeysIT {
 
     @BeforeEach
     void open() {
-        visit = new Visit(chromium, cluster.url(0)).open("keys");
-        access.enter(visit);
+        session = new BrowserSession(chromium, cluster.url(0)).open("keys");
+        access.enter(session);
     }
 
     @AfterEach
     void close() {
-        if (visit != null) {
-            visit.close();
+        if (session != null) {
+            session.close();
         }
     }
 
     private Locator value() {
-        return visit.page().locator("pre.value");
+        return session.page().locator("pre.value");
     }
 
     /** Finds the editor by role, because the read-only value has the same label. */
     private Locator editor() {
-        return visit.page()
+        return session.page()
                 .getByRole(
                         AriaRole.TEXTBOX,
                         new Page.GetByRoleOptions().setName("Value").setExact(true));
@@ -99,127 +99,127 @@ class KeysIT {
 
     @Test
     void loadsTreeInPages() {
-        visit.item("/registry/").click();
-        visit.item("events/").click();
-        visit.item("default/").click();
-        visit.item("e0000").scrollIntoViewIfNeeded();
-        assertThat(visit.item("e0150")).hasCount(0);
-        visit.item("Show more").first().click();
-        visit.item("e0150").click();
-        visit.sees("/registry/events/default/e0150");
+        session.item("/registry/").click();
+        session.item("events/").click();
+        session.item("default/").click();
+        session.item("e0000").scrollIntoViewIfNeeded();
+        assertThat(session.item("e0150")).hasCount(0);
+        session.item("Show more").first().click();
+        session.item("e0150").click();
+        session.awaitText("/registry/events/default/e0150");
     }
 
     @Test
     void navigatesTreeWithKeyboard() {
-        visit.item("All keys").focus();
-        visit.item("/app/").waitFor();
-        visit.page().keyboard().press("ArrowDown");
-        assertThat(visit.item("/app/")).isFocused();
-        visit.page().keyboard().press("ArrowRight");
-        visit.item("config").waitFor();
-        visit.page().keyboard().press("ArrowDown");
-        visit.page().keyboard().press("End");
-        visit.page().keyboard().press("Home");
-        assertThat(visit.item("All keys")).isFocused();
+        session.item("All keys").focus();
+        session.item("/app/").waitFor();
+        session.page().keyboard().press("ArrowDown");
+        assertThat(session.item("/app/")).isFocused();
+        session.page().keyboard().press("ArrowRight");
+        session.item("config").waitFor();
+        session.page().keyboard().press("ArrowDown");
+        session.page().keyboard().press("End");
+        session.page().keyboard().press("Home");
+        assertThat(session.item("All keys")).isFocused();
     }
 
     @Test
     void detectsValueFormat() {
-        visit.item("/registry/").click();
-        visit.item("pods/").click();
-        visit.item("default/").click();
-        visit.item("web").click();
+        session.item("/registry/").click();
+        session.item("pods/").click();
+        session.item("default/").click();
+        session.item("web").click();
         assertThat(value()).containsText("\"kind\": \"Pod\"");
         assertThat(value()).containsText("\"namespace\": \"default\"");
-        visit.page().getByLabel("Hex").check();
+        session.page().getByLabel("Hex").check();
         assertThat(value()).containsText("6b 38 73 00");
-        visit.open(address("/app/config"));
+        session.open(address("/app/config"));
         assertThat(value()).containsText("\"limit\": 9007199254740993");
     }
 
     /** Keys and values are always rendered as text, never as markup. */
     @Test
     void rendersMarkupAndControlCharactersAsText() {
-        visit.item("/app/").click();
-        visit.item("<img src=x onerror=alert(1)>").click();
+        session.item("/app/").click();
+        session.item("<img src=x onerror=alert(1)>").click();
         assertThat(value()).hasText("<script>alert(2)</script>");
-        visit.item("turned\\u202e").click();
+        session.item("turned\\u202e").click();
         assertThat(value()).hasText("a\\u0007b");
-        visit.item("raw\\xff").click();
+        session.item("raw\\xff").click();
         assertThat(value()).containsText("00 01 fe");
-        visit.item("large").click();
-        visit.sees("1,500,000 characters");
-        assertThat(visit.page().locator("quoin-shell img[src=x]")).hasCount(0);
+        session.item("large").click();
+        session.awaitText("1,500,000 characters");
+        assertThat(session.page().locator("quoin-shell img[src=x]")).hasCount(0);
     }
 
     @Test
     void searchFindsTextInValues() {
-        visit.button("Search").first().click();
-        visit.page().getByLabel("Prefix or range start").fill("/app/");
-        visit.page().getByLabel("Contains text").fill("HELLO");
-        visit.page().getByLabel("Also search values").check();
-        visit.page().locator("form.find button.main").click();
-        visit.sees("1 found in");
-        visit.link("/app/greeting").click();
+        session.button("Search").first().click();
+        session.page().getByLabel("Prefix or range start").fill("/app/");
+        session.page().getByLabel("Contains text").fill("HELLO");
+        session.page().getByLabel("Also search values").check();
+        session.page().locator("form.find button.main").click();
+        session.awaitText("1 found in");
+        session.link("/app/greeting").click();
         assertThat(value()).hasText("hello");
     }
 
     @Test
     void showsConflictInsteadOfOverwriting() {
         cluster.put("/app/shared", "old");
-        visit.open(address("/app/shared"));
-        visit.button("Edit").click();
+        session.open(address("/app/shared"));
+        session.button("Edit").click();
         editor().fill("mine");
         cluster.put("/app/shared", "theirs");
-        visit.button("Put").click();
-        visit.confirm("Put");
-        visit.sees("Another client has changed the key");
-        assertThat(visit.page().locator(".conflict")).containsText("theirs");
+        session.button("Put").click();
+        session.confirm("Put");
+        session.awaitText("Another client has changed the key");
+        assertThat(session.page().locator(".conflict")).containsText("theirs");
         Assertions.assertThat(read("/app/shared")).isEqualTo("theirs");
-        visit.button("Keep my changes").click();
-        visit.button("Put").click();
-        visit.confirm("Put");
-        visit.hears("Value saved.");
+        session.button("Keep my changes").click();
+        session.button("Put").click();
+        session.confirm("Put");
+        session.awaitAnnouncement("Value saved.");
         Assertions.assertThat(read("/app/shared")).isEqualTo("mine");
         assertThat(value()).hasText("mine");
-        visit.button("Delete").click();
-        visit.confirm("Delete");
-        visit.sees("There is no such key.");
+        session.button("Delete").click();
+        session.confirm("Delete");
+        session.awaitText("There is no such key.");
     }
 
     @Test
     void createsKey() {
-        visit.link("New key").click();
-        visit.page()
+        session.link("New key").click();
+        session.page()
                 .getByLabel("Key", new Page.GetByLabelOptions().setExact(true))
                 .fill("/app/new");
-        visit.button("Enter value").click();
+        session.button("Enter value").click();
         editor().fill("fresh");
-        visit.button("Put").click();
-        visit.confirm("Put");
+        session.button("Put").click();
+        session.confirm("Put");
         assertThat(value()).hasText("fresh");
         Assertions.assertThat(read("/app/new")).isEqualTo("fresh");
     }
 
     @Test
     void comparesTwoVersions() {
-        visit.open(address("/app/config"));
-        visit.page()
+        session.open(address("/app/config"));
+        session.page()
                 .getByText("Versions", new Page.GetByTextOptions().setExact(true))
                 .click();
-        assertThat(visit.page().locator(".difference .removed")).containsText("\"first\"");
-        assertThat(visit.page().locator(".difference .added")).containsText("\"second\"");
+        assertThat(session.page().locator(".difference .removed")).containsText("\"first\"");
+        assertThat(session.page().locator(".difference .added")).containsText("\"second\"");
     }
 
     @Test
     void watchesAndExportsPrefix() throws IOException {
-        visit.item("/app/").click();
-        visit.button("Watch").click();
-        visit.sees("Nothing has changed since revision");
+        session.item("/app/").click();
+        session.button("Watch").click();
+        session.awaitText("Nothing has changed since revision");
         cluster.put("/app/ticks", "1");
-        assertThat(visit.page().getByRole(AriaRole.LOG)).containsText("/app/ticks");
+        assertThat(session.page().getByRole(AriaRole.LOG)).containsText("/app/ticks");
         Download file =
-                visit.page().waitForDownload(() -> visit.button("Export").click());
+                session.page().waitForDownload(() -> session.button("Export").click());
         Assertions.assertThat(Files.readString(file.path()))
                 .contains("\"key\":\"L2FwcC9ncmVldGluZw==\",\"value\":\"aGVsbG8=\"");
     }
@@ -248,7 +248,7 @@ class KeysIT {
     }
 
     private static String read(String key) {
-        RangeResponse response = (RangeResponse) cluster.ask(
+        RangeResponse response = (RangeResponse) cluster.call(
                 EtcdMethods.KV_RANGE,
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
         return response.getKvsCount() == 0 ? "" : response.getKvs(0).getValue().toStringUtf8();

@@ -31,40 +31,40 @@ class ManyKeysIT {
     private static final int FOLDER = 10_000;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void loadsTreeInPages() throws IOException {
         assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
         NodeSpec spec =
-                NodeSpec.of(ServerProgram.underTest(), folder.resolve("node")).flag("--console", "true");
+                NodeSpec.of(ServerProgram.underTest(), directory.resolve("node")).flag("--console", "true");
         try (Chromium chromium = Chromium.start();
                 Node node = spec.launch()) {
             node.awaitReady();
             fill(node);
             say(node, "filled with " + KEYS + " keys");
-            try (Visit visit = new Visit(chromium, node.ports().clientUrl())) {
+            try (BrowserSession session = new BrowserSession(chromium, node.ports().clientUrl())) {
                 long begin = System.nanoTime();
-                visit.open("keys");
-                visit.item("/folder-000/").waitFor();
+                session.open("keys");
+                session.item("/folder-000/").waitFor();
                 say(node, "the tree was seen after " + (System.nanoTime() - begin) / 1_000_000 + " ms");
-                visit.item("/folder-000/").click();
-                visit.item("key-00000").scrollIntoViewIfNeeded();
-                assertThat(visit.item("key-00150")).hasCount(0);
-                visit.item("Show more").first().click();
-                visit.item("key-00150").click();
-                assertThat(visit.page().locator("pre.value")).hasText("value 150");
+                session.item("/folder-000/").click();
+                session.item("key-00000").scrollIntoViewIfNeeded();
+                assertThat(session.item("key-00150")).hasCount(0);
+                session.item("Show more").first().click();
+                session.item("key-00150").click();
+                assertThat(session.page().locator("pre.value")).hasText("value 150");
                 say(node, "browsed");
-                visit.open("cluster");
-                visit.sees("The member is reachable.");
-                stayOpen(visit, node);
+                session.open("cluster");
+                session.awaitText("The member is reachable.");
+                stayOpen(session, node);
             }
         }
     }
 
-    private static void stayOpen(Visit visit, Node node) throws IOException {
+    private static void stayOpen(BrowserSession session, Node node) throws IOException {
         for (int i = 0; i < MINUTES; i++) {
-            visit.page().waitForTimeout((double) Duration.ofMinutes(1).toMillis());
+            session.page().waitForTimeout((double) Duration.ofMinutes(1).toMillis());
             say(node, "the cluster's page is open for another minute");
         }
     }

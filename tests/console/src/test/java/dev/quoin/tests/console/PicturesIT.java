@@ -33,24 +33,24 @@ class PicturesIT {
             Map.of("wide", new int[] {1280, 900}, "narrow", new int[] {360, 740});
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void everyPageFitsItsWindow() throws IOException {
         assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
         try (Chromium chromium = Chromium.start();
-                Cluster cluster = Cluster.start(folder)) {
+                Cluster cluster = Cluster.start(directory)) {
             fill(cluster);
             for (ColorScheme scheme : new ColorScheme[] {ColorScheme.LIGHT, ColorScheme.DARK}) {
                 SIZES.forEach((size, pixels) -> {
                     Browser.NewContextOptions options = new Browser.NewContextOptions()
                             .setColorScheme(scheme)
                             .setViewportSize(pixels[0], pixels[1]);
-                    try (Visit visit = new Visit(chromium, cluster.url(0), options)) {
+                    try (BrowserSession session = new BrowserSession(chromium, cluster.url(0), options)) {
                         pages().forEach((name, seen) -> {
-                            visit.open(name);
-                            visit.sees(seen);
-                            take(visit.page(), name, scheme, size);
+                            session.open(name);
+                            session.awaitText(seen);
+                            take(session.page(), name, scheme, size);
                         });
                     }
                 });
@@ -95,11 +95,11 @@ class PicturesIT {
         }
         cluster.put("/registry/pods/default/web", KubernetesObjects.pod("web"));
         cluster.put("/registry/leases/kube-system/scheduler", KubernetesObjects.lease("scheduler", "node-1"));
-        long lease = ((LeaseGrantResponse) cluster.ask(
+        long lease = ((LeaseGrantResponse) cluster.call(
                         EtcdMethods.LEASE_GRANT,
                         LeaseGrantRequest.newBuilder().setTTL(3600).build()))
                 .getID();
-        cluster.ask(
+        cluster.call(
                 EtcdMethods.LOCK_LOCK,
                 LockRequest.newBuilder()
                         .setName(ByteString.copyFromUtf8("/locks/backup"))

@@ -22,25 +22,25 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests logging in, and that users see only the keys and actions that they have permission for. */
 class UsersIT {
     @TempDir
-    static Path folder;
+    static Path directory;
 
     private static Chromium chromium;
     private static Cluster cluster;
-    private Visit visit;
+    private BrowserSession session;
 
     @BeforeAll
     static void start() {
         assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
         chromium = Chromium.start();
-        cluster = Cluster.start(folder);
+        cluster = Cluster.start(directory);
         cluster.put("/app/greeting", "hello");
         cluster.put("/secret/plan", "unseen");
         user("root", "r");
         user("alice", "a");
-        cluster.ask(
+        cluster.call(
                 EtcdMethods.AUTH_ROLE_ADD,
                 AuthRoleAddRequest.newBuilder().setName("reader").build());
-        cluster.ask(
+        cluster.call(
                 EtcdMethods.AUTH_ROLE_GRANT_PERMISSION,
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName("reader")
@@ -51,11 +51,11 @@ class UsersIT {
                         .build());
         grant("alice", "reader");
         grant("root", "root");
-        cluster.ask(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+        cluster.call(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
     }
 
     private static void user(String name, String password) {
-        cluster.ask(
+        cluster.call(
                 EtcdMethods.AUTH_USER_ADD,
                 AuthUserAddRequest.newBuilder()
                         .setName(name)
@@ -64,7 +64,7 @@ class UsersIT {
     }
 
     private static void grant(String user, String role) {
-        cluster.ask(
+        cluster.call(
                 EtcdMethods.AUTH_USER_GRANT_ROLE,
                 AuthUserGrantRoleRequest.newBuilder()
                         .setUser(user)
@@ -82,59 +82,59 @@ class UsersIT {
 
     @BeforeEach
     void open() {
-        visit = new Visit(chromium, cluster.url(0)).open("cluster");
+        session = new BrowserSession(chromium, cluster.url(0)).open("cluster");
     }
 
     @AfterEach
     void close() {
-        if (visit != null) {
-            visit.close();
+        if (session != null) {
+            session.close();
         }
     }
 
     @Test
     void rootSeesEverything() {
-        visit.logIn("root", "r");
-        visit.sees("All 3 members are reachable.");
-        visit.sees("Maintenance");
-        visit.go("Users");
-        visit.sees("read /app/*");
-        visit.page().reload();
-        visit.sees("read /app/*");
-        visit.button("Log out").click();
-        visit.sees("Password");
+        session.logIn("root", "r");
+        session.awaitText("All 3 members are reachable.");
+        session.awaitText("Maintenance");
+        session.go("Users");
+        session.awaitText("read /app/*");
+        session.page().reload();
+        session.awaitText("read /app/*");
+        session.button("Log out").click();
+        session.awaitText("Password");
     }
 
     @Test
     void rejectsWrongPassword() {
-        visit.logIn("alice", "wrong");
-        visit.sees("authentication failed");
+        session.logIn("alice", "wrong");
+        session.awaitText("authentication failed");
     }
 
     @Test
     void hidesForbiddenKeysAndActions() {
-        visit.logIn("alice", "a");
-        visit.sees("All 3 members are reachable.");
-        assertThat(visit.link("Users")).hasCount(0);
-        assertThat(visit.page().getByText("Maintenance")).hasCount(0);
-        assertThat(visit.page().getByText("Make leader")).hasCount(0);
-        visit.go("Keys");
-        visit.item("greeting").click();
-        assertThat(visit.page().locator("pre.value")).hasText("hello");
-        assertThat(visit.button("Edit")).hasCount(0);
-        assertThat(visit.item("/secret/")).hasCount(0);
-        visit.open("keys/key/L3NlY3JldC9wbGFu");
-        visit.sees("permission denied");
+        session.logIn("alice", "a");
+        session.awaitText("All 3 members are reachable.");
+        assertThat(session.link("Users")).hasCount(0);
+        assertThat(session.page().getByText("Maintenance")).hasCount(0);
+        assertThat(session.page().getByText("Make leader")).hasCount(0);
+        session.go("Keys");
+        session.item("greeting").click();
+        assertThat(session.page().locator("pre.value")).hasText("hello");
+        assertThat(session.button("Edit")).hasCount(0);
+        assertThat(session.item("/secret/")).hasCount(0);
+        session.open("keys/key/L3NlY3JldC9wbGFu");
+        session.awaitText("permission denied");
     }
 
     @Test
     void showsLoginAfterTokenExpires() {
-        visit.logIn("alice", "a");
-        visit.sees("All 3 members are reachable.");
-        visit.page().evaluate("""
+        session.logIn("alice", "a");
+        session.awaitText("All 3 members are reachable.");
+        session.page().evaluate("""
                 () => sessionStorage.setItem("quoin-session", JSON.stringify({name: "alice", token: "ended.1"}))""");
-        visit.page().reload();
-        visit.logIn("alice", "a");
-        visit.sees("All 3 members are reachable.");
+        session.page().reload();
+        session.logIn("alice", "a");
+        session.awaitText("All 3 members are reachable.");
     }
 }

@@ -18,17 +18,17 @@ class AlertsIT {
     private static final String CASES = "alerts-test.yaml";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void alertsFireAsExpected() throws IOException {
         String promtool = OnPath.find("promtool").map(Path::toString).orElse("");
         assumeTrue(!promtool.isEmpty(), "no promtool on PATH: the alerts are not tried");
-        Files.copy(Image.DEPLOY.resolve("monitoring/alerts.yaml"), folder.resolve("alerts.yaml"));
+        Files.copy(Image.DEPLOY.resolve("monitoring/alerts.yaml"), directory.resolve("alerts.yaml"));
         try (InputStream cases = Objects.requireNonNull(AlertsIT.class.getResourceAsStream(CASES))) {
-            Files.copy(cases, folder.resolve(CASES));
+            Files.copy(cases, directory.resolve(CASES));
         }
-        new Command(List.of(promtool, "test", "rules", folder.resolve(CASES).toString()))
+        new Command(List.of(promtool, "test", "rules", directory.resolve(CASES).toString()))
                 .run("", Duration.ofMinutes(1))
                 .expectSuccess();
     }

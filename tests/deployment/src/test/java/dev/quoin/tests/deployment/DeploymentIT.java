@@ -19,15 +19,15 @@ import org.junit.jupiter.api.io.TempDir;
  * Only addresses, ports and directories are adapted to this machine.
  */
 class DeploymentIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int METRICS = 2381;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void kubeadmStaticPodsFormCluster() throws Exception {
-        StaticPod pod = new StaticPod(folder);
+        StaticPod pod = new StaticPod(directory);
         try (RunningMembers members = members()) {
             for (int node = 1; node <= 3; node++) {
                 members.start(pod.command(node), Map.of());
@@ -63,7 +63,7 @@ class DeploymentIT {
     }
 
     private RunningMembers members() {
-        return new RunningMembers(Image.in(folder.resolve("image")).programs());
+        return new RunningMembers(Image.in(directory.resolve("image")).programs());
     }
 
     private Map<String, String> variables(Addresses addresses, String name, String host) throws IOException {
@@ -74,7 +74,7 @@ class DeploymentIT {
                 String value = parts[0].equals("QUOIN_INITIAL_CLUSTER")
                         ? parts[1]
                         : parts[1].replace("10.0.0.1", host)
-                                .replace("/var/lib/quoin", folder.resolve(name).toString());
+                                .replace("/var/lib/quoin", directory.resolve(name).toString());
                 variables.put(parts[0], addresses.onLoopback(name, value));
             }
         }
@@ -88,7 +88,7 @@ class DeploymentIT {
         words.addAll(credentials);
         // Test machines can be slow.
         words.addAll(List.of("--dial-timeout=30s", "--command-timeout=30s", "member", "list", "-w", "table"));
-        CommandResult listed = members.command(words).run("", PATIENCE).expectSuccess();
+        CommandResult listed = members.command(words).run("", TIMEOUT).expectSuccess();
         // Parse the table as scripts do: the status is the third field and the name is the fourth.
         List<String> rows = listed.text()
                 .lines()

@@ -22,13 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
  * docs/migration.md, which migrate-cluster also prints. Requires etcd.
  */
 class EtcdExchangeIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int NODES = 3;
 
     private final BackgroundCommand[] running = new BackgroundCommand[NODES + 1];
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Peer peer;
     private StaticPod pod;
@@ -39,9 +39,9 @@ class EtcdExchangeIT {
     void start() throws Exception {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         peer = Peer.require();
-        pod = new StaticPod(folder);
+        pod = new StaticPod(directory);
         etcds = new RunningMembers(peer.bin());
-        quoins = new RunningMembers(Image.in(folder.resolve("image")).programs());
+        quoins = new RunningMembers(Image.in(directory.resolve("image")).programs());
         for (int node = 1; node <= NODES; node++) {
             followManifest(node);
         }
@@ -97,7 +97,7 @@ class EtcdExchangeIT {
     private void follow(List<String> commands, int node) throws IOException {
         for (String command : commands) {
             quoins.command(List.of("sh", "-c", pod.here(node, command)))
-                    .run("", PATIENCE)
+                    .run("", TIMEOUT)
                     .expectSuccess();
             followManifest(node);
         }
@@ -130,6 +130,6 @@ class EtcdExchangeIT {
         // Test machines can be slow.
         command.addAll(List.of("--dial-timeout=1m", "--command-timeout=1m"));
         command.addAll(List.of(words));
-        return quoins.command(command).run("", PATIENCE).expectSuccess().text();
+        return quoins.command(command).run("", TIMEOUT).expectSuccess().text();
     }
 }

@@ -15,13 +15,13 @@ record Image(Path programs) {
     /** The directory of the files under test. */
     static final Path DEPLOY = Path.of("../../deploy").toAbsolutePath().normalize();
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** Creates the image layout in a new directory. */
     static Image in(Path root) {
         Path distribution = ServerProgram.underTest().executable().getParent().getParent();
         new Command(List.of(DEPLOY.resolve("container/replay").toString(), distribution.toString(), root.toString()))
-                .run("", PATIENCE)
+                .run("", TIMEOUT)
                 .expectSuccess();
         return new Image(root.resolve("usr/local/bin"));
     }

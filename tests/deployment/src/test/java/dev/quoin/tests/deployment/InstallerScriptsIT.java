@@ -18,10 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
  * environment variables, expect etcd's auto-TLS file paths, and parse output with {@code grep} and {@code awk}.
  */
 class InstallerScriptsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Path programs = ServerProgram.underTest()
             .executable()
@@ -90,7 +90,7 @@ class InstallerScriptsIT {
     }
 
     private Path data(String name) {
-        return folder.resolve(name);
+        return directory.resolve(name);
     }
 
     /** Runs a shell command, with etcdctl configured through environment variables to use the auto-TLS certificates. */
@@ -101,7 +101,7 @@ class InstallerScriptsIT {
                 .with("ETCDCTL_CERT", made.resolve("cert.pem").toString())
                 .with("ETCDCTL_KEY", made.resolve("key.pem").toString())
                 .with("ETCDCTL_INSECURE_SKIP_TLS_VERIFY", "true")
-                .run("", PATIENCE)
+                .run("", TIMEOUT)
                 .expectSuccess()
                 .text();
     }

@@ -21,31 +21,31 @@ import java.util.stream.Stream;
  */
 final class Pods implements AutoCloseable {
     private static final Path MANIFESTS = Image.DEPLOY.resolve("kubernetes/statefulset.yaml");
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int METRICS = 2381;
-    private static final int MOST = 4;
+    private static final int MAX_PODS = 4;
 
     private final Manifest set = Manifest.of(MANIFESTS, "StatefulSet");
     private final Map<String, BackgroundCommand> running = new LinkedHashMap<>();
     private final Addresses addresses;
     private final RunningMembers members;
-    private final Path folder;
+    private final Path directory;
 
-    /** @param folder the directory for volumes and mounted files */
-    Pods(Image image, Path folder) throws IOException {
-        this.folder = folder;
+    /** @param directory the directory for volumes and mounted files */
+    Pods(Image image, Path directory) throws IOException {
+        this.directory = directory;
         members = new RunningMembers(image.programs());
-        Map<String, String> names = IntStream.range(0, MOST)
+        Map<String, String> names = IntStream.range(0, MAX_PODS)
                 .mapToObj(i -> "quoin-" + i)
                 .collect(Collectors.toMap(pod -> pod, pod -> pod + ".quoin"));
         addresses = new Addresses(names);
-        Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost " + String.join(" ", names.values()) + "\n");
-        Path script = Files.createDirectories(folder.resolve("etc/start"));
+        Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost " + String.join(" ", names.values()) + "\n");
+        Path script = Files.createDirectories(directory.resolve("etc/start"));
         for (Map.Entry<String, Object> file :
                 Manifest.of(MANIFESTS, "ConfigMap").section("data").entrySet()) {
             Files.writeString(script.resolve(file.getKey()), String.valueOf(file.getValue()));
         }
-        issue(Files.createDirectories(folder.resolve("etc/tls")));
+        issue(Files.createDirectories(directory.resolve("etc/tls")));
     }
 
     /** Issues the certificate that the manifest requests, as cert-manager would. */
@@ -81,7 +81,7 @@ final class Pods implements AutoCloseable {
     /** Restarts a pod with an empty volume. */
     void loseVolume(String pod) throws IOException {
         running.get(pod).end();
-        try (Stream<Path> files = Files.walk(folder.resolve(pod))) {
+        try (Stream<Path> files = Files.walk(directory.resolve(pod))) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
@@ -95,14 +95,14 @@ final class Pods implements AutoCloseable {
         variables(pod).forEach(there::with);
         // Test machines can be slow.
         there.with("ETCDCTL_DIAL_TIMEOUT", "1m").with("ETCDCTL_COMMAND_TIMEOUT", "1m");
-        return there.run("", PATIENCE).expectSuccess().text();
+        return there.run("", TIMEOUT).expectSuccess().text();
     }
 
     private Map<String, String> variables(String pod) {
         Map<String, String> variables = new LinkedHashMap<>();
         set.variables().forEach((name, value) -> variables.put(name, here(pod, value)));
         variables.put("POD_NAME", pod);
-        variables.put("QUOIN_JAVA_OPTS", "-Djdk.net.hosts.file=" + folder.resolve("hosts"));
+        variables.put("QUOIN_JAVA_OPTS", "-Djdk.net.hosts.file=" + directory.resolve("hosts"));
         return variables;
     }
 
@@ -110,8 +110,8 @@ final class Pods implements AutoCloseable {
         return addresses.onLoopback(
                 pod,
                 text.replace("$(POD_NAME)", pod)
-                        .replace("/var/lib/quoin", folder.resolve(pod).toString())
-                        .replace("/etc/quoin", folder.resolve("etc").toString()));
+                        .replace("/var/lib/quoin", directory.resolve(pod).toString())
+                        .replace("/etc/quoin", directory.resolve("etc").toString()));
     }
 
     /** Returns the lines that a pod has written to standard error. */

@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** Runs members from only a command line and environment variables. */
 class RunningMembers implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final Path programs;
@@ -54,14 +54,14 @@ class RunningMembers implements AutoCloseable {
     /** Polls an HTTP endpoint until it returns 200. */
     void awaitOk(int port, String path) throws InterruptedException {
         URI page = URI.create("http://127.0.0.1:" + port + path);
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         String last = "";
         while (System.nanoTime() - end < 0) {
             try {
-                HttpResponse<String> answer =
+                HttpResponse<String> response =
                         client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString());
-                last = answer.statusCode() + " " + answer.body();
-                if (answer.statusCode() == 200) {
+                last = response.statusCode() + " " + response.body();
+                if (response.statusCode() == 200) {
                     return;
                 }
             } catch (IOException e) {

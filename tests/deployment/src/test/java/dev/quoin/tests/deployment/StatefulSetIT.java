@@ -17,14 +17,14 @@ class StatefulSetIT {
     private static final String LOST = "quoin-1";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aMemberWithoutItsVolumeJoinsAgain() throws Exception {
-        Image image = Image.in(folder.resolve("image"));
+        Image image = Image.in(directory.resolve("image"));
         List<String> steps = Steps.in(Image.DEPLOY.resolve("kubernetes/statefulset.yaml"));
         assertThat(steps).hasSize(4);
-        try (Pods pods = new Pods(image, folder)) {
+        try (Pods pods = new Pods(image, directory)) {
             for (int i = 0; i < 3; i++) {
                 pods.start("quoin-" + i);
             }

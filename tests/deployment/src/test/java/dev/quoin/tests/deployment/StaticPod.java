@@ -19,13 +19,13 @@ final class StaticPod {
 
     private final Manifest pod = Manifest.of(FILE, "Pod");
     private final Addresses addresses = new Addresses(Map.of());
-    private final Path folder;
+    private final Path directory;
     private final Path keys;
 
-    /** @param folder the parent of the node directories and the shared certificate directory */
-    StaticPod(Path folder) throws IOException {
-        this.folder = folder;
-        keys = Files.createDirectory(folder.resolve("pki"));
+    /** @param directory the parent of the node directories and the shared certificate directory */
+    StaticPod(Path directory) throws IOException {
+        this.directory = directory;
+        keys = Files.createDirectory(directory.resolve("pki"));
         Authority authority = Authority.named("etcd-ca");
         for (String name : List.of("server", "peer")) {
             authority.certificate(name).hosts("127.0.0.1").issue().write(keys, name);
@@ -33,14 +33,14 @@ final class StaticPod {
         Files.writeString(keys.resolve("ca.crt"), authority.pem());
         for (int node = 1; node <= 3; node++) {
             Files.createDirectories(manifest(node).getParent());
-            Files.createDirectory(folder.resolve("cp" + node + "/root"));
+            Files.createDirectory(directory.resolve("cp" + node + "/root"));
             Files.writeString(
                     manifest(node), here(node, Files.readString(FILE)).replaceFirst("image: .*", "image: etcd:TAG"));
         }
     }
 
     private Path manifest(int node) {
-        return folder.resolve("cp" + node + "/manifests/etcd.yaml");
+        return directory.resolve("cp" + node + "/manifests/etcd.yaml");
     }
 
     /** Returns true if the node has the manifest, in which case the kubelet would run the pod. */
@@ -65,10 +65,10 @@ final class StaticPod {
 
     /** Replaces system paths in the text with the node's directories. */
     String here(int node, String text) {
-        return text.replace("/var/lib/", folder + "/cp" + node + "/")
+        return text.replace("/var/lib/", directory + "/cp" + node + "/")
                 .replace("/etc/kubernetes/pki/etcd", keys.toString())
-                .replace("/etc/kubernetes/manifests/", folder + "/cp" + node + "/manifests/")
-                .replace("/root/", folder + "/cp" + node + "/root/");
+                .replace("/etc/kubernetes/manifests/", directory + "/cp" + node + "/manifests/")
+                .replace("/root/", directory + "/cp" + node + "/root/");
     }
 
     /** Returns the two alternative flags that kubeadm writes for etcd 3.5, from a comment in the manifest. */

@@ -21,7 +21,7 @@ class BadInputIT {
     private final List<String> table = new ArrayList<>();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @AfterEach
     void print() {
@@ -50,9 +50,9 @@ class BadInputIT {
                 "--log-level=loud");
         fails(
                 FAILED,
-                "open " + folder + "/none.yaml: no such file or directory",
-                "--config-file=" + folder + "/none.yaml");
-        Path file = Files.writeString(folder.resolve("q.yaml"), "nmae: x\n");
+                "open " + directory + "/none.yaml: no such file or directory",
+                "--config-file=" + directory + "/none.yaml");
+        Path file = Files.writeString(directory.resolve("q.yaml"), "nmae: x\n");
         fails(FAILED, "configuration file " + file + " has an unknown key: nmae", "--config-file=" + file);
     }
 
@@ -64,7 +64,7 @@ class BadInputIT {
                         "--listen-client-urls=http://127.0.0.1:0",
                         "--advertise-client-urls=http://127.0.0.1:2379");
         node.environment().put("QUOIN_JAVA_OPTS", "-Dquoin.tuning=server.yeild-micros=off");
-        Outcome outcome = Outcome.of(node.directory(folder.toFile()));
+        Outcome outcome = Outcome.of(node.directory(directory.toFile()));
         assertThat(outcome.exitCode()).isEqualTo(FAILED);
         assertThat(outcome.messages())
                 .singleElement()
@@ -131,21 +131,21 @@ class BadInputIT {
 
     @Test
     void reportsUnusableDataDirectories() throws Exception {
-        Path photos = Files.createDirectory(folder.resolve("photos"));
+        Path photos = Files.createDirectory(directory.resolve("photos"));
         Files.createFile(photos.resolve("cat.jpg"));
         fails(
                 FAILED,
                 "data directory " + photos
                         + " is not empty and is not Quoin's (it has cat.jpg): choose another --data-dir",
                 "--data-dir=" + photos);
-        Path etcd = folder.resolve("default.etcd");
+        Path etcd = directory.resolve("default.etcd");
         Files.createDirectories(etcd.resolve("member/snap"));
         fails(
                 FAILED,
                 "data directory " + etcd + " belongs to etcd (it has member/snap): choose another --data-dir,"
                         + " or import its data with quoinutl import --from-etcd",
                 "--data-dir=" + etcd);
-        Path file = Files.createFile(folder.resolve("file"));
+        Path file = Files.createFile(directory.resolve("file"));
         fails(FAILED, "cannot access data directory " + file + ": not a directory", "--data-dir=" + file);
         fails(FAILED, "cannot access data directory /proc/quoin: no such file or directory", "--data-dir=/proc/quoin");
         fails(FAILED, "cannot access --wal-dir /proc/quoin: no such file or directory", "--wal-dir=/proc/quoin");
@@ -153,7 +153,7 @@ class BadInputIT {
 
     @Test
     void reportsDataDirectoryInUse() throws Exception {
-        Path data = folder.resolve("data");
+        Path data = directory.resolve("data");
         try (RunningNode node = RunningNode.start(Tree.built().command("--data-dir=" + data))) {
             assertThat(node.address()).isNotEmpty();
             fails(FAILED, "data directory " + data + " is in use by another process", "--data-dir=" + data);
@@ -162,7 +162,7 @@ class BadInputIT {
 
     @Test
     void reportsDamagedDataDirectory() throws Exception {
-        Path data = folder.resolve("data");
+        Path data = directory.resolve("data");
         try (RunningNode node = RunningNode.start(Tree.built().command("--data-dir=" + data))) {
             node.stop();
         }
@@ -179,7 +179,7 @@ class BadInputIT {
     void reportsConflictingVariable() throws Exception {
         ProcessBuilder command = Tree.built().command("--name=a");
         command.environment().put("ETCD_NAME", "b");
-        Outcome outcome = Outcome.of(command.directory(folder.toFile()));
+        Outcome outcome = Outcome.of(command.directory(directory.toFile()));
         record(outcome, "--name=a ETCD_NAME=b");
         assertThat(outcome.exitCode()).isEqualTo(FAILED);
         assertThat(outcome.messages())
@@ -196,8 +196,8 @@ class BadInputIT {
     }
 
     private void record(Outcome outcome, String input) {
-        table.add(input.replace(folder.toString(), "…") + " | " + outcome.exitCode() + " | "
-                + String.join(" ", outcome.messages()).replace(folder.toString(), "…"));
+        table.add(input.replace(directory.toString(), "…") + " | " + outcome.exitCode() + " | "
+                + String.join(" ", outcome.messages()).replace(directory.toString(), "…"));
     }
 
     private Outcome run(String... arguments) throws IOException, InterruptedException {
@@ -206,6 +206,6 @@ class BadInputIT {
         if (all.stream().noneMatch(argument -> argument.startsWith("--listen-peer-urls"))) {
             all.addFirst("--listen-peer-urls=http://127.0.0.1:0");
         }
-        return Outcome.of(Tree.built().command(all.toArray(String[]::new)).directory(folder.toFile()));
+        return Outcome.of(Tree.built().command(all.toArray(String[]::new)).directory(directory.toFile()));
     }
 }

@@ -19,13 +19,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that {@code quoin config --check} reports the same errors as a real start and changes no files. */
 class ConfigCheckIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @BeforeEach
     void prepare() throws IOException {
-        Files.writeString(folder.resolve("policy.yaml"), "rules:\n- record: maybe\n");
-        Files.createFile(Files.createDirectory(folder.resolve("photos")).resolve("cat.jpg"));
-        Files.createDirectories(folder.resolve("of-etcd/member/snap"));
+        Files.writeString(directory.resolve("policy.yaml"), "rules:\n- record: maybe\n");
+        Files.createFile(Files.createDirectory(directory.resolve("photos")).resolve("cat.jpg"));
+        Files.createDirectories(directory.resolve("of-etcd/member/snap"));
     }
 
     @ParameterizedTest
@@ -69,7 +69,7 @@ class ConfigCheckIT {
     void bundledFileShowsDefaults() throws Exception {
         String text = Files.readString(Tree.built().home().resolve("conf/quoin.yaml"));
         Matcher commented = Pattern.compile("(?m)^#([a-z0-9-]+:.*)$").matcher(text);
-        Path file = Files.writeString(folder.resolve("all.yaml"), commented.replaceAll("$1"));
+        Path file = Files.writeString(directory.resolve("all.yaml"), commented.replaceAll("$1"));
         assertThat(commented.reset().results()).hasSizeGreaterThan(25);
         assertThat(values("--config-file=" + file)).isEqualTo(values());
     }
@@ -95,7 +95,7 @@ class ConfigCheckIT {
             })
     void errorNamesInvalidVariable(String variable) throws Exception {
         String name = variable.substring(0, variable.indexOf('='));
-        ProcessBuilder command = Tree.built().command("--data-dir=data").directory(folder.toFile());
+        ProcessBuilder command = Tree.built().command("--data-dir=data").directory(directory.toFile());
         command.environment().put(name, variable.substring(name.length() + 1));
         Outcome outcome = Outcome.of(command);
         assertThat(outcome.messages()).singleElement().asString().startsWith("quoin: " + name + ": ");
@@ -112,11 +112,11 @@ class ConfigCheckIT {
     }
 
     private Outcome run(Stream<String> arguments) throws IOException, InterruptedException {
-        return Outcome.of(Tree.built().command(arguments.toArray(String[]::new)).directory(folder.toFile()));
+        return Outcome.of(Tree.built().command(arguments.toArray(String[]::new)).directory(directory.toFile()));
     }
 
     private List<Path> files() throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.sorted().toList();
         }
     }

@@ -19,13 +19,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the launcher script and the contents of the distribution. */
 class LauncherIT {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Tree tree = Tree.built();
 
     @AfterEach
     void unlink() throws IOException {
-        Tree.unlink(folder);
+        Tree.unlink(directory);
     }
 
     @Test
@@ -33,7 +33,7 @@ class LauncherIT {
         ProcessBuilder command = tree.command("--version");
         command.environment().put("JAVA_HOME", "/nowhere");
         // This PATH has the tools that the script needs, but no java.
-        Path bin = Files.createDirectory(folder.resolve("bin"));
+        Path bin = Files.createDirectory(directory.resolve("bin"));
         for (String tool : new String[] {"sh", "cat", "uname", "tr", "readlink", "dirname"}) {
             Files.createSymbolicLink(bin.resolve(tool), Path.of("/usr/bin", tool));
         }
@@ -51,8 +51,8 @@ class LauncherIT {
     @Test
     void runsThroughSymlinkFromAnotherDirectory() throws Exception {
         Path link =
-                Files.createSymbolicLink(folder.resolve("my-quoin"), tree.home().resolve("compat/bin/etcd"));
-        Outcome outcome = Outcome.of(new ProcessBuilder(link.toString(), "--version").directory(folder.toFile()));
+                Files.createSymbolicLink(directory.resolve("my-quoin"), tree.home().resolve("compat/bin/etcd"));
+        Outcome outcome = Outcome.of(new ProcessBuilder(link.toString(), "--version").directory(directory.toFile()));
         assertThat(outcome.output()).startsWith("etcd Version: ");
     }
 
@@ -74,7 +74,7 @@ class LauncherIT {
     /** With {@code -XX:AOTMode=on}, the JVM exits if it cannot use the AOT cache. */
     @Test
     void aotCacheIsRelocatableAndIgnoredIfIncompatible() throws Exception {
-        Tree moved = Tree.copyTo(folder.resolve("moved"));
+        Tree moved = Tree.copyTo(directory.resolve("moved"));
         for (Tree place : List.of(tree, moved)) {
             ProcessBuilder strict = place.command("plugins");
             strict.environment().put("QUOIN_JAVA_OPTS", "-XX:AOTMode=on");
@@ -102,7 +102,7 @@ class LauncherIT {
     @Test
     void exportsEquivalentConfigurationFile() throws Exception {
         Outcome written = Outcome.of(tree.command("config", "--yaml", "--name=m1", "--backend=lmdb"));
-        Path file = Files.writeString(folder.resolve("quoin.yaml"), written.output());
+        Path file = Files.writeString(directory.resolve("quoin.yaml"), written.output());
         assertThat(written.output()).contains("\nname: m1\n", "\n#lmdb-max-size: 64GiB\n");
         assertThat(Outcome.of(tree.command("config", "--config-file=" + file)).output())
                 .containsPattern("name +m1 +file " + file)

@@ -27,16 +27,16 @@ class LogDumpIT {
     private static final Pattern ENTRY =
             Pattern.compile("\\{\"index\":(\\d+),\"term\":(\\d+),\"type\":([012]),\"data\":\"([A-Za-z0-9+/=]*)\"}");
     private static final int PUTS = 50;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Tree tree = Tree.built();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void dumpsEveryPutWhileRunningAndAfterKill() throws Exception {
-        Path data = folder.resolve("data");
+        Path data = directory.resolve("data");
         Set<String> files;
         try (RunningNode node = RunningNode.start(tree.command("--data-dir=" + data))) {
             for (int i = 0; i < PUTS; i++) {
@@ -60,7 +60,7 @@ class LogDumpIT {
 
     @Test
     void retainsWholeLogUntilMaxWals() throws Exception {
-        Path data = folder.resolve("data");
+        Path data = directory.resolve("data");
         try (RunningNode node = RunningNode.start(tree.command(
                 "--data-dir=" + data,
                 "--snapshot-count=100",
@@ -74,7 +74,7 @@ class LogDumpIT {
             }
             long since = System.nanoTime();
             while (!hasOldSegments(data)) {
-                assertThat(System.nanoTime() - since).isLessThan(PATIENCE_NANOS);
+                assertThat(System.nanoTime() - since).isLessThan(TIMEOUT_NANOS);
                 LockSupport.parkNanos(20_000_000);
             }
             assertThat(firstIndex(data)).isEqualTo(1);
@@ -85,7 +85,7 @@ class LogDumpIT {
     private static void awaitPuts(RunningNode node, String value, BooleanSupplier condition) {
         long since = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - since).isLessThan(PATIENCE_NANOS);
+            assertThat(System.nanoTime() - since).isLessThan(TIMEOUT_NANOS);
             for (int i = 0; i < 50; i++) {
                 node.put("more", value);
             }
@@ -107,7 +107,7 @@ class LogDumpIT {
 
     @Test
     void logStaysWithinSizeLimit() throws Exception {
-        Path data = folder.resolve("data");
+        Path data = directory.resolve("data");
         String large = "v".repeat(100_000);
         try (RunningNode node = RunningNode.start(tree.command(
                 "--data-dir=" + data,
@@ -120,7 +120,7 @@ class LogDumpIT {
             }
             long since = System.nanoTime();
             while (bytes(data.resolve("member/wal")) > 6 << 20) {
-                assertThat(System.nanoTime() - since).isLessThan(PATIENCE_NANOS);
+                assertThat(System.nanoTime() - since).isLessThan(TIMEOUT_NANOS);
                 node.put("more", large);
             }
             assertThat(dump(data).size()).isGreaterThan(5);
@@ -132,8 +132,8 @@ class LogDumpIT {
         }
     }
 
-    private static long bytes(Path folder) {
-        return Tree.list(folder).stream()
+    private static long bytes(Path directory) {
+        return Tree.list(directory).stream()
                 .mapToLong(file -> file.toFile().length())
                 .sum();
     }
@@ -146,7 +146,7 @@ class LogDumpIT {
 
     @Test
     void reportsDamageAfterDumpingValidEntries() throws Exception {
-        Path data = folder.resolve("data");
+        Path data = directory.resolve("data");
         try (RunningNode node = RunningNode.start(tree.command("--data-dir=" + data))) {
             for (int i = 0; i < PUTS; i++) {
                 node.put("key" + i, "value" + i);
@@ -174,13 +174,13 @@ class LogDumpIT {
 
     @Test
     void reportsMistakesInOneLine() throws Exception {
-        Path none = folder.resolve("none");
+        Path none = directory.resolve("none");
         refused("there is no data directory " + none, 1, "log", "dump", "--data-dir", none.toString());
-        refused(folder + " is not a Quoin data directory", 1, "log", "dump", "--data-dir=" + folder);
+        refused(directory + " is not a Quoin data directory", 1, "log", "dump", "--data-dir=" + directory);
         refused("--data-dir must be given", 2, "log", "dump");
         refused("unknown flag: --dcode", 2, "log", "dump", "--data-dir=x", "--dcode");
         refused("usage: quoin utl log dump", 2, "log");
-        Path data = folder.resolve("data");
+        Path data = directory.resolve("data");
         try (RunningNode node = RunningNode.start(tree.command("--data-dir=" + data))) {
             node.stop();
         }

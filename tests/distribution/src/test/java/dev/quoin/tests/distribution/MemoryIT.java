@@ -15,7 +15,7 @@ class MemoryIT {
     private final Tree tree = Tree.built();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void showsBudgetBreakdown() throws Exception {
@@ -40,7 +40,7 @@ class MemoryIT {
 
     @Test
     void smallBudgetShrinksAllComponents() throws Exception {
-        Path file = Files.writeString(folder.resolve("quoin.yaml"), "name: m1\nmemory: '224MiB' # of 256\n");
+        Path file = Files.writeString(directory.resolve("quoin.yaml"), "name: m1\nmemory: '224MiB' # of 256\n");
         assertThat(config("--config-file=" + file))
                 .containsPattern("heap +84MiB")
                 .containsPattern("rocksdb-block-cache-size +28MiB +default")
@@ -51,7 +51,7 @@ class MemoryIT {
     /** The file has a byte order mark and CRLF line endings. */
     @Test
     void acceptsWindowsFileFormat() throws Exception {
-        Path file = Files.writeString(folder.resolve("windows.yaml"), "\uFEFFmemory: 512MiB\r\nname: m1\r\n");
+        Path file = Files.writeString(directory.resolve("windows.yaml"), "\uFEFFmemory: 512MiB\r\nname: m1\r\n");
         assertThat(config("--config-file=" + file)).containsPattern("memory +512MiB +file");
         ProcessBuilder command = tree.command("config");
         command.environment().put("QUOIN_MEMORY", "512MiB\r");

@@ -17,7 +17,7 @@ class MoveMistakesIT {
     private final Tree tree = Tree.built();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void rejectsInvalidArguments() throws Exception {
@@ -48,12 +48,12 @@ class MoveMistakesIT {
 
     @Test
     void rejectsInvalidFiles() throws Exception {
-        Path none = folder.resolve("none");
+        Path none = directory.resolve("none");
         refused("cannot access file " + none + ": no such file or directory", 1, "snapshot", "status", none.toString());
-        Path text = Files.writeString(folder.resolve("text"), "no database, but as long as one might be. ".repeat(500));
+        Path text = Files.writeString(directory.resolve("text"), "no database, but as long as one might be. ".repeat(500));
         refused(text + ": page 0: magic is", 1, "snapshot", "status", text.toString());
         refused(text + ": page 0: magic is", 1, "hashkv", text.toString());
-        Path target = folder.resolve("target");
+        Path target = directory.resolve("target");
         refused(
                 text + ": snapshot missing hash but --skip-hash-check=false",
                 1,
@@ -61,7 +61,7 @@ class MoveMistakesIT {
                 "restore",
                 text.toString(),
                 "--data-dir=" + target);
-        Path hashed = Files.write(folder.resolve("hashed"), new byte[8 * 512 + 32]);
+        Path hashed = Files.write(directory.resolve("hashed"), new byte[8 * 512 + 32]);
         refused(
                 hashed + ": expected sha256 00000000",
                 1,
@@ -77,37 +77,37 @@ class MoveMistakesIT {
                 text.toString(),
                 "--skip-hash-check",
                 "--data-dir=" + target);
-        Path packed = folder.resolve("packed");
+        Path packed = directory.resolve("packed");
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
             out.write(new byte[8192]);
         }
         String unpack = packed + " is compressed or archived (gzip): unpack it first";
         refused(unpack, 1, "snapshot", "restore", packed.toString(), "--data-dir=" + target);
         refused(unpack, 1, "snapshot", "status", packed.toString());
-        assertThat(names(folder)).containsExactlyInAnyOrder("text", "hashed", "packed");
+        assertThat(names(directory)).containsExactlyInAnyOrder("text", "hashed", "packed");
     }
 
     @Test
     void rejectsInvalidDirectories() throws Exception {
-        Path full = Files.createDirectory(folder.resolve("full"));
+        Path full = Files.createDirectory(directory.resolve("full"));
         Files.writeString(full.resolve("mine"), "precious");
         String target = "--data-dir=" + full;
         refused("--data-dir " + full + " is not empty", 1, "snapshot", "restore", "x", target);
-        Path empty = Files.createDirectory(folder.resolve("empty"));
+        Path empty = Files.createDirectory(directory.resolve("empty"));
         refused("--data-dir " + full + " is not empty", 1, "import", "--from-etcd=" + empty, target);
         refused(
                 empty + ": is not an etcd data directory, expected member/snap/db in it",
                 1,
                 "import",
                 "--from-etcd=" + empty,
-                "--data-dir=" + folder.resolve("new"));
+                "--data-dir=" + directory.resolve("new"));
         refused(empty + " is not a Quoin data directory", 1, "export", "--data-dir=" + empty, "--to-etcd=" + full);
         assertThat(names(full)).containsExactly("mine");
-        assertThat(names(folder)).containsExactlyInAnyOrder("full", "empty");
+        assertThat(names(directory)).containsExactlyInAnyOrder("full", "empty");
     }
 
-    private static List<String> names(Path folder) throws Exception {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<String> names(Path directory) throws Exception {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString()).toList();
         }
     }

@@ -53,15 +53,15 @@ final class NameServer implements AutoCloseable {
             DatagramPacket packet = new DatagramPacket(question, question.length);
             try {
                 socket.receive(packet);
-                byte[] answer = answer(packet.getData(), packet.getLength());
-                socket.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
+                byte[] response = response(packet.getData(), packet.getLength());
+                socket.send(new DatagramPacket(response, response.length, packet.getSocketAddress()));
             } catch (IOException e) {
                 // The socket was closed.
             }
         }
     }
 
-    private synchronized byte[] answer(byte[] question, int length) throws IOException {
+    private synchronized byte[] response(byte[] question, int length) throws IOException {
         StringBuilder name = new StringBuilder();
         int at = HEADER;
         for (; question[at] != 0; at += question[at] + 1) {

@@ -22,7 +22,7 @@ final class NotifySocket implements AutoCloseable {
     private static final int SO_RCVTIMEO = 20;
 
     /** Guards against a hang and does not measure performance. */
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final int socket;
 
@@ -43,7 +43,7 @@ final class NotifySocket implements AutoCloseable {
             int bound = (int)
                     function("bind", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT).invokeExact(socket, address, length);
             MemorySegment time = arena.allocate(JAVA_LONG, 2);
-            time.set(JAVA_LONG, 0, PATIENCE_SECONDS);
+            time.set(JAVA_LONG, 0, TIMEOUT_SECONDS);
             int set = (int) function("setsockopt", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT)
                     .invokeExact(socket, SOL_SOCKET, SO_RCVTIMEO, time, 16);
             if (bound != 0 || set != 0) {

@@ -16,17 +16,17 @@ class ObservingIT {
     private final Tree tree = Tree.built();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void threadDumpRequiresEnablePprof() throws Exception {
         try (RunningNode node =
-                RunningNode.start(tree.command("--data-dir=" + folder.resolve("open"), "--enable-pprof"))) {
+                RunningNode.start(tree.command("--data-dir=" + directory.resolve("open"), "--enable-pprof"))) {
             HttpResponse<String> threads = get(node, "/debug/threads");
             assertThat(threads.statusCode()).isEqualTo(200);
             assertThat(threads.body()).contains("raft-apply");
         }
-        try (RunningNode node = RunningNode.start(tree.command("--data-dir=" + folder.resolve("closed")))) {
+        try (RunningNode node = RunningNode.start(tree.command("--data-dir=" + directory.resolve("closed")))) {
             assertThat(get(node, "/debug/threads").statusCode()).isEqualTo(404);
             assertThat(get(node, "/debug/vars").statusCode()).isEqualTo(200);
             assertThat(get(node, "/debug/vars").body()).contains("\"cmdline\":[\"quoin\",\"--data-dir=");
@@ -36,7 +36,7 @@ class ObservingIT {
     @Test
     void slowRequestsAreLogged() throws Exception {
         try (RunningNode node = RunningNode.start(tree.command(
-                "--data-dir=" + folder.resolve("slow"),
+                "--data-dir=" + directory.resolve("slow"),
                 "--warning-apply-duration=1ns",
                 "--warning-unary-request-duration=1ns"))) {
             node.put("a", "1");

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /** The exit code and output of a finished process. */
 record Outcome(int exitCode, String output, String errors) {
     /** Guards against a hang and does not measure performance. */
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     static Outcome of(ProcessBuilder command) throws IOException, InterruptedException {
         Path output = Files.createTempFile("quoin-it", ".out");
@@ -20,7 +20,7 @@ record Outcome(int exitCode, String output, String errors) {
             Process process = command.redirectOutput(output.toFile())
                     .redirectError(errors.toFile())
                     .start();
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly().waitFor();
                 throw new AssertionError(command.command() + " did not exit; stderr: " + Files.readString(errors));
             }

@@ -22,24 +22,24 @@ import javax.tools.ToolProvider;
  * {@code third-party} resources, with text substitutions.
  */
 final class PluginBuild {
-    private final Path folder;
+    private final Path directory;
     private final Map<String, String> sources = new LinkedHashMap<>();
     private final Map<String, String> resources = new LinkedHashMap<>();
     private final List<String> path = new ArrayList<>();
     private boolean modular;
 
-    private PluginBuild(Path folder) {
-        this.folder = folder;
+    private PluginBuild(Path directory) {
+        this.directory = directory;
         path.add(Tree.built().jar("lib", "quoin-api").toString());
     }
 
-    static PluginBuild in(Path folder) {
-        return new PluginBuild(folder);
+    static PluginBuild in(Path directory) {
+        return new PluginBuild(directory);
     }
 
     /** Compiles against a copy of the API with a different version number. */
     PluginBuild forApi(String version) throws IOException {
-        Path api = folder.resolve("api-" + version + ".jar");
+        Path api = directory.resolve("api-" + version + ".jar");
         Files.copy(Path.of(path.removeFirst()), api);
         int failed = java.util.spi.ToolProvider.findFirst("jar")
                 .orElseThrow()
@@ -88,7 +88,7 @@ final class PluginBuild {
     }
 
     private Path compile() throws IOException {
-        Path work = Files.createTempDirectory(folder, "plugin");
+        Path work = Files.createTempDirectory(directory, "plugin");
         Path classes = work.resolve("classes");
         List<String> arguments = new ArrayList<>(List.of("-d", classes.toString()));
         arguments.addAll(List.of(modular ? "--module-path" : "--class-path", String.join(":", path)));

@@ -15,13 +15,13 @@ class PluginDirIT {
     private static final String SERVICE = "META-INF/services/dev.quoin.api.storage.StorageBackendProvider";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path plugins;
 
     @BeforeEach
     void make() throws IOException {
-        plugins = Files.createDirectory(folder.resolve("plugins"));
+        plugins = Files.createDirectory(directory.resolve("plugins"));
     }
 
     @Test
@@ -31,7 +31,7 @@ class PluginDirIT {
         assertThat(listed.errors()).isEmpty();
         assertThat(listed.output()).containsPattern("backend +treemap +- +- +" + jar);
         ProcessBuilder command = Tree.built()
-                .command("--plugin-dir", plugins.toString(), "--backend=treemap", "--data-dir=" + folder + "/data");
+                .command("--plugin-dir", plugins.toString(), "--backend=treemap", "--data-dir=" + directory + "/data");
         try (RunningNode node = RunningNode.start(command)) {
             node.put("a", "1");
             assertThat(node.range("a", "").getCount()).isEqualTo(1);
@@ -45,7 +45,7 @@ class PluginDirIT {
         byVariable.environment().put("QUOIN_PLUGIN_DIR", plugins.toString());
         assertThat(Outcome.of(byVariable).output()).containsPattern("backend +treemap ");
         Path file = Files.writeString(
-                folder.resolve("quoin.yaml"), "plugin-dir: \"" + plugins + "\" # ours\nbackend: treemap\n");
+                directory.resolve("quoin.yaml"), "plugin-dir: \"" + plugins + "\" # ours\nbackend: treemap\n");
         Outcome byFile = Outcome.of(Tree.built().command("config", "--check", "--config-file=" + file));
         assertThat(byFile.messages()).isEmpty();
         assertThat(byFile.exitCode()).isZero();
@@ -67,8 +67,8 @@ class PluginDirIT {
 
     @Test
     void reportsMissingPluginDir() throws Exception {
-        assertThat(said(folder.resolve("none")))
-                .isEqualTo("quoin: there is no plugin directory " + folder + "/none: create it or omit --plugin-dir");
+        assertThat(said(directory.resolve("none")))
+                .isEqualTo("quoin: there is no plugin directory " + directory + "/none: create it or omit --plugin-dir");
     }
 
     private static String said(Path plugins) throws Exception {
@@ -79,7 +79,7 @@ class PluginDirIT {
     }
 
     private Path treemap() throws IOException {
-        return PluginBuild.in(folder)
+        return PluginBuild.in(directory)
                 .source("com/example/treemap/TreeMapBackend.java")
                 .source("com/example/treemap/TreeMapCursor.java")
                 .source("com/example/treemap/TreeMapProvider.java")

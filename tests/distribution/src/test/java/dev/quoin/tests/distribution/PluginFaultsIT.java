@@ -26,18 +26,18 @@ class PluginFaultsIT {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Tree tree;
 
     @BeforeEach
     void copy() throws IOException {
-        tree = Tree.copyTo(folder.resolve("quoin"));
+        tree = Tree.copyTo(directory.resolve("quoin"));
     }
 
     @AfterEach
     void unlink() throws IOException {
-        Tree.unlink(folder);
+        Tree.unlink(directory);
     }
 
     @AfterAll
@@ -48,10 +48,10 @@ class PluginFaultsIT {
 
     @Test
     void reportsMissingModule() throws Exception {
-        Path library = PluginBuild.in(folder)
+        Path library = PluginBuild.in(directory)
                 .source("com/example/library/Library.java")
                 .text("module-info.java", "module com.example.library { exports com.example.library; }")
-                .jar(folder.resolve("library.jar"));
+                .jar(directory.resolve("library.jar"));
         treemap("motto", "motto")
                 .against(library)
                 .text("module-info.java", MODULE.replace("requires", "requires com.example.library;\n requires"))
@@ -82,7 +82,7 @@ class PluginFaultsIT {
 
     @Test
     void reportsIncompatibleProvider() throws Exception {
-        PluginBuild.in(folder)
+        PluginBuild.in(directory)
                 .source("com/example/treemap/TreeMapBackend.java")
                 .source("com/example/treemap/TreeMapCursor.java")
                 .source(
@@ -108,7 +108,7 @@ class PluginFaultsIT {
     /** An incompatible class that a provider creates is detected only when it is used. */
     @Test
     void reportsIncompatibleStore() throws Exception {
-        PluginBuild.in(folder)
+        PluginBuild.in(directory)
                 .source("com/example/treemap/TreeMapBackend.java", "long appliedIndex()", "long lastIndex()")
                 .source("com/example/treemap/TreeMapCursor.java")
                 .source("com/example/treemap/TreeMapProvider.java")
@@ -170,7 +170,7 @@ class PluginFaultsIT {
     void reportsDuplicateLibrary() throws Exception {
         treemap("motto", "motto").text("module-info.java", MODULE).jar(tree.plugin("treemap/treemap.jar"));
         for (String version : List.of("1.0", "1.1")) {
-            PluginBuild.in(folder)
+            PluginBuild.in(directory)
                     .source("com/example/library/Library.java")
                     .jar(tree.plugin("treemap/library-" + version + ".jar"));
         }
@@ -178,14 +178,14 @@ class PluginFaultsIT {
     }
 
     private PluginBuild treemap(String word, String other) {
-        return PluginBuild.in(folder)
+        return PluginBuild.in(directory)
                 .source("com/example/treemap/TreeMapBackend.java")
                 .source("com/example/treemap/TreeMapCursor.java")
                 .source("com/example/treemap/TreeMapProvider.java", word, other);
     }
 
     private void expect(String fault, String reason, String cure) throws Exception {
-        Path data = folder.resolve("data");
+        Path data = directory.resolve("data");
         Outcome outcome = Outcome.of(tree.command(
                 "--backend=treemap",
                 "--data-dir=" + data,

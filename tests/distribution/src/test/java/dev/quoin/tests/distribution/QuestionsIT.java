@@ -12,7 +12,7 @@ class QuestionsIT {
     private static final int MAIN_FLAGS = 20;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Tree tree = Tree.built();
 
@@ -90,7 +90,7 @@ class QuestionsIT {
         Outcome written = Outcome.of(tree.command("config", "--changed", "--yaml", "--name=m1", "--backend=lmdb"));
         assertThat(written.output().lines().filter(line -> !line.startsWith("#")))
                 .containsExactly("name: m1", "backend: lmdb");
-        Path file = Files.writeString(folder.resolve("quoin.yaml"), written.output());
+        Path file = Files.writeString(directory.resolve("quoin.yaml"), written.output());
         assertThat(Outcome.of(tree.command("config", "--changed", "--config-file=" + file))
                         .output())
                 .containsPattern("backend +lmdb +rocksdb +file " + file);

@@ -26,7 +26,7 @@ class QuoinctlIT {
     private static RunningNode node;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @BeforeAll
     static void start() throws IOException {
@@ -55,7 +55,7 @@ class QuoinctlIT {
     void mirrorCopiesKeysAndFollowsChanges() throws Exception {
         node.put("from/old", "1");
         node.put("from/gone", "1");
-        try (RunningNode other = RunningNode.start(TREE.command("--data-dir=" + folder.resolve("other")))) {
+        try (RunningNode other = RunningNode.start(TREE.command("--data-dir=" + directory.resolve("other")))) {
             Process mirror = quoinctl(
                             "--endpoints=" + node.address(),
                             "make-mirror",
@@ -123,15 +123,15 @@ class QuoinctlIT {
     @Test
     void authenticatesWithClientCertificate() throws Exception {
         Authority authority = Authority.named("ca");
-        authority.certificate("server").hosts("127.0.0.1").issue().write(folder, "server");
-        authority.certificate("client").issue().write(folder, "client");
-        Authority.named("another").certificate("client").issue().write(folder, "stranger");
-        java.nio.file.Files.writeString(folder.resolve("ca.crt"), authority.pem());
+        authority.certificate("server").hosts("127.0.0.1").issue().write(directory, "server");
+        authority.certificate("client").issue().write(directory, "client");
+        Authority.named("another").certificate("client").issue().write(directory, "stranger");
+        java.nio.file.Files.writeString(directory.resolve("ca.crt"), authority.pem());
         ProcessBuilder command = TREE.command(
-                "--data-dir=" + folder.resolve("data"),
-                "--cert-file=" + folder.resolve("server.crt"),
-                "--key-file=" + folder.resolve("server.key"),
-                "--trusted-ca-file=" + folder.resolve("ca.crt"),
+                "--data-dir=" + directory.resolve("data"),
+                "--cert-file=" + directory.resolve("server.crt"),
+                "--key-file=" + directory.resolve("server.key"),
+                "--trusted-ca-file=" + directory.resolve("ca.crt"),
                 "--client-cert-auth",
                 "--listen-peer-urls=http://127.0.0.1:0",
                 "--listen-client-urls=https://127.0.0.1:0",
@@ -143,7 +143,7 @@ class QuoinctlIT {
                 line = log.readLine();
             }
             String endpoint = "--endpoints=https://" + line.replaceFirst(".*\"address\":\"([^\"]+)\".*", "$1");
-            String trusted = "--cacert=" + folder.resolve("ca.crt");
+            String trusted = "--cacert=" + directory.resolve("ca.crt");
             assertThat(run(endpoint, trusted, shown("client", "cert"), shown("client", "key"), "put", "a", "b"))
                     .isEqualTo("OK\n");
             for (List<String> wrong : List.of(
@@ -162,13 +162,13 @@ class QuoinctlIT {
     }
 
     private String shown(String name, String what) {
-        return "--" + what + "=" + folder.resolve(name + (what.equals("cert") ? ".crt" : ".key"));
+        return "--" + what + "=" + directory.resolve(name + (what.equals("cert") ? ".crt" : ".key"));
     }
 
     /** Runs only bash, which is always installed. The other shells' scripts are checked for the same words. */
     @Test
     void bashCompletesCommandsAndFlags() throws Exception {
-        Path script = java.nio.file.Files.writeString(folder.resolve("completion"), run("completion", "bash"));
+        Path script = java.nio.file.Files.writeString(directory.resolve("completion"), run("completion", "bash"));
         assertThat(completed(script, "mem")).isEqualTo("member");
         assertThat(completed(script, "member", "pro")).isEqualTo("promote");
         assertThat(completed(script, "--endpoints=x", "get", "--key")).isEqualTo("--keys-only --key");

@@ -31,12 +31,12 @@ final class ReleasedPlugin {
     private ReleasedPlugin() {}
 
     /** Compiles the plugin in a directory and writes its jar. */
-    static void build(Path folder, Path jar) throws IOException {
-        Path classes = Files.createDirectory(folder.resolve("classes"));
+    static void build(Path directory, Path jar) throws IOException {
+        Path classes = Files.createDirectory(directory.resolve("classes"));
         List<String> words = new ArrayList<>(List.of("-d", classes.toString(), "--module-path", API.toString()));
         for (String source : SOURCES) {
             try (InputStream in = ReleasedPlugin.class.getResourceAsStream(source + ".txt")) {
-                Path file = folder.resolve(Path.of(source).getFileName());
+                Path file = directory.resolve(Path.of(source).getFileName());
                 words.add(Files.writeString(file, new String(in.readAllBytes(), UTF_8))
                         .toString());
             }

@@ -24,18 +24,18 @@ class ReleasedPluginIT {
     private static final Pattern SHARED = Pattern.compile("\"traffic\":\"grpc\\+http\".*\"address\":\"([^\"]+)\"");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @AfterEach
     void unlink() throws IOException {
-        Tree.unlink(folder);
+        Tree.unlink(directory);
     }
 
     @Test
     @Timeout(120)
     void aProviderForEachExtensionPointServes() throws Exception {
-        Tree tree = Tree.copyTo(folder.resolve("quoin"));
-        ReleasedPlugin.build(Files.createDirectory(folder.resolve("build")), tree.plugin("released.jar"));
+        Tree tree = Tree.copyTo(directory.resolve("quoin"));
+        ReleasedPlugin.build(Files.createDirectory(directory.resolve("build")), tree.plugin("released.jar"));
         try (RunningNode node = RunningNode.start(tree.command(
                         "--backend=treemap",
                         "--consensus=released",
@@ -44,7 +44,7 @@ class ReleasedPluginIT {
                         "--auth=released",
                         "--tracing=released",
                         "--enable-distributed-tracing",
-                        "--data-dir=" + folder.resolve("data")));
+                        "--data-dir=" + directory.resolve("data")));
                 HttpClient client = HttpClient.newHttpClient()) {
             // The plugin's transport has its own port, which is logged first.
             assertThat(knock(node.address())).isEqualTo("UNARY");

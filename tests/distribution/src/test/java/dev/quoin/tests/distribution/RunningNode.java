@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /** A member started from a distribution on ephemeral ports, with a client for it. */
 final class RunningNode implements AutoCloseable {
     private static final Pattern SERVING = Pattern.compile("\"serving client traffic.*\"address\":\"([^\"]+)\"");
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final Process process;
     private final List<String> log = new CopyOnWriteArrayList<>();
@@ -91,15 +91,15 @@ final class RunningNode implements AutoCloseable {
         return call("etcdserverpb.KV/Range", request, RangeResponse.getDefaultInstance());
     }
 
-    private <Q extends Message, A extends Message> A call(String method, Q request, A answer) {
+    private <Q extends Message, A extends Message> A call(String method, Q request, A response) {
         @SuppressWarnings("unchecked")
         MethodDescriptor<Q, A> descriptor = MethodDescriptor.<Q, A>newBuilder()
                 .setType(MethodDescriptor.MethodType.UNARY)
                 .setFullMethodName(method)
                 .setRequestMarshaller(ProtoUtils.marshaller((Q) request.getDefaultInstanceForType()))
-                .setResponseMarshaller(ProtoUtils.marshaller(answer))
+                .setResponseMarshaller(ProtoUtils.marshaller(response))
                 .build();
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         return ClientCalls.blockingUnaryCall(channel, descriptor, options, request);
     }
 
@@ -115,7 +115,7 @@ final class RunningNode implements AutoCloseable {
     }
 
     int awaitEnd() throws InterruptedException {
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new AssertionError("the node did not exit: " + log);
         }
         reader.join();

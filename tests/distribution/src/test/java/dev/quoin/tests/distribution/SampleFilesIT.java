@@ -81,14 +81,14 @@ class SampleFilesIT {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"3.3", "3.4", "3.5", "3.6", "3.7"})
     void acceptsEachSampleFile(String version) throws Exception {
         Outcome outcome = Outcome.of(Tree.built()
                 .command("config", "--config-file=" + sample(version))
-                .directory(folder.toFile()));
+                .directory(directory.toFile()));
         assertThat(outcome.messages()).isEmpty();
         assertThat(outcome.exitCode()).isZero();
         assertThat(outcome.output())
@@ -106,7 +106,7 @@ class SampleFilesIT {
                         .replace("listen-peer-urls: http://localhost:2380", "listen-peer-urls: http://localhost:0")
                         .replace(
                                 "listen-client-urls: http://localhost:2379", "listen-client-urls: http://localhost:0"));
-        ProcessBuilder command = Tree.built().command("--config-file=" + file).directory(folder.toFile());
+        ProcessBuilder command = Tree.built().command("--config-file=" + file).directory(directory.toFile());
         try (RunningNode node = RunningNode.start(command)) {
             assertThat(node.put("a", "1")).isEqualTo(2);
             assertThat(node.log())
@@ -126,6 +126,6 @@ class SampleFilesIT {
             case "3.5" -> ALL + "enable-v2: true\nlog-level: debug\n" + SECTIONS + SINCE_3_4;
             default -> ALL + SECTIONS + SINCE_3_4 + SINCE_3_6;
         };
-        return Files.writeString(folder.resolve("etcd-" + version + ".yml"), text);
+        return Files.writeString(directory.resolve("etcd-" + version + ".yml"), text);
     }
 }

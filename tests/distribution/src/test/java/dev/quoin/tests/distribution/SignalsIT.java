@@ -16,7 +16,7 @@ class SignalsIT {
     private static final int BY_SIGTERM = 128 + 15;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void exitsWithSigtermStatus() throws Exception {
@@ -33,8 +33,8 @@ class SignalsIT {
     @ParameterizedTest
     @ValueSource(strings = {"FOLDER/notify", "@quoin-signals-it"})
     void notifiesSystemdWhenReadyAndStopping(String name) throws Throwable {
-        String address = name.replace("FOLDER", folder.toString());
-        ProcessBuilder command = Tree.built().command("--data-dir=" + folder.resolve("data"));
+        String address = name.replace("FOLDER", directory.toString());
+        ProcessBuilder command = Tree.built().command("--data-dir=" + directory.resolve("data"));
         command.environment().put("NOTIFY_SOCKET", address);
         try (NotifySocket systemd = NotifySocket.bind(address);
                 RunningNode node = RunningNode.start(command)) {
@@ -79,13 +79,13 @@ class SignalsIT {
     }
 
     private List<Path> oddFiles() throws IOException {
-        try (var files = Files.walk(folder.resolve("data"))) {
+        try (var files = Files.walk(directory.resolve("data"))) {
             return files.filter(f -> !Files.isRegularFile(f) && !Files.isDirectory(f))
                     .toList();
         }
     }
 
     private RunningNode start() throws IOException {
-        return RunningNode.start(Tree.built().command("--data-dir=" + folder.resolve("data")));
+        return RunningNode.start(Tree.built().command("--data-dir=" + directory.resolve("data")));
     }
 }

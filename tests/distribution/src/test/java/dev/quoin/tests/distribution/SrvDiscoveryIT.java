@@ -21,7 +21,7 @@ class SrvDiscoveryIT {
     private final NameServer names = new NameServer();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     SrvDiscoveryIT() throws IOException {}
 
@@ -128,7 +128,7 @@ class SrvDiscoveryIT {
     private ProcessBuilder command(String domain, String peerUrl) {
         ProcessBuilder command = tree.command(
                 "--name=m0",
-                "--data-dir=" + folder.resolve("data"),
+                "--data-dir=" + directory.resolve("data"),
                 "--initial-advertise-peer-urls=" + peerUrl,
                 "--discovery-srv=" + domain);
         command.environment().put("QUOIN_JAVA_OPTS", "-Djava.naming.provider.url=" + names.url());

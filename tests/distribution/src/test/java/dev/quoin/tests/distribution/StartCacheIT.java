@@ -12,35 +12,35 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that the AOT caches contain the startup classes, and that training them does not touch a member's data. */
 class StartCacheIT {
     /** Out of thousands of classes. The JVM never caches a few, and a few more depend on timing. */
-    private static final int MOST_FROM_JARS = 10;
+    private static final int MAX_FROM_JARS = 10;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Tree tree = Tree.built();
 
     @Test
     void startupLoadsAlmostAllClassesFromAotCache() throws Exception {
-        Path ofNode = folder.resolve("node.log");
-        Path ofClient = folder.resolve("quoinctl.log");
-        ProcessBuilder start = tree.command("--data-dir=" + folder.resolve("data"));
+        Path ofNode = directory.resolve("node.log");
+        Path ofClient = directory.resolve("quoinctl.log");
+        ProcessBuilder start = tree.command("--data-dir=" + directory.resolve("data"));
         try (RunningNode node = RunningNode.start(loggingClasses(start, ofNode))) {
             ProcessBuilder put =
                     script("quoinctl", "--endpoints=" + node.address(), "--command-timeout=60s", "put", "a", "1");
             assertThat(Outcome.of(loggingClasses(put, ofClient)).output()).isEqualTo("OK\n");
         }
-        assertThat(fromJars(ofNode)).hasSizeLessThanOrEqualTo(MOST_FROM_JARS);
-        assertThat(fromJars(ofClient)).hasSizeLessThanOrEqualTo(MOST_FROM_JARS);
+        assertThat(fromJars(ofNode)).hasSizeLessThanOrEqualTo(MAX_FROM_JARS);
+        assertThat(fromJars(ofClient)).hasSizeLessThanOrEqualTo(MAX_FROM_JARS);
     }
 
     @Test
     void trainingReadsOnlyPluginChoicesFromConfigFile() throws Exception {
-        String settings = "backend: 'nosuch'\r\nheartbeat-interval: soon\r\ndata-dir: " + folder.resolve("data");
-        Path file = Files.writeString(folder.resolve("quoin.yaml"), settings);
+        String settings = "backend: 'nosuch'\r\nheartbeat-interval: soon\r\ndata-dir: " + directory.resolve("data");
+        Path file = Files.writeString(directory.resolve("quoin.yaml"), settings);
         Outcome outcome = Outcome.of(script("make-cache", "--config-file=" + file));
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.errors()).contains("unknown backend \"nosuch\"").doesNotContain("soon");
-        assertThat(folder.resolve("data")).doesNotExist();
+        assertThat(directory.resolve("data")).doesNotExist();
     }
 
     private ProcessBuilder script(String name, String... arguments) {

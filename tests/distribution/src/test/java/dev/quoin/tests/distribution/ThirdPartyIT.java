@@ -27,18 +27,18 @@ class ThirdPartyIT {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Tree tree;
 
     @BeforeEach
     void copy() throws IOException {
-        tree = Tree.copyTo(folder.resolve("quoin"));
+        tree = Tree.copyTo(directory.resolve("quoin"));
     }
 
     @AfterEach
     void unlink() throws IOException {
-        Tree.unlink(folder);
+        Tree.unlink(directory);
     }
 
     @Test
@@ -64,7 +64,7 @@ class ThirdPartyIT {
     @Test
     void pluginDirectoryBundlesAutomaticModules() throws Exception {
         // org.jctools.core is also in lib. The plugin's copy must win, and an automatic module must not see both.
-        Path library = PluginBuild.in(folder)
+        Path library = PluginBuild.in(directory)
                 .source("com/example/library/Library.java", "VERSION", "its own")
                 .text("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nAutomatic-Module-Name: org.jctools.core\n\n")
                 .jar(tree.plugin("treemap/library-1.0.jar"));
@@ -109,11 +109,11 @@ class ThirdPartyIT {
 
     @Test
     void jarsWithoutDescriptorSeeEachOtherTheJdkAndTheirServices() throws Exception {
-        Path spi = PluginBuild.in(folder)
+        Path spi = PluginBuild.in(directory)
                 .source("com/example/spi/Motto.java")
                 .text("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nAutomatic-Module-Name: com.example.spi\n\n")
                 .jar(tree.plugin("treemap/spi-1.0.jar"));
-        PluginBuild.in(folder)
+        PluginBuild.in(directory)
                 .source("com/example/words/Words.java")
                 .text("META-INF/services/com.example.spi.Motto", "com.example.words.Words\n")
                 .against(spi)
@@ -135,7 +135,7 @@ class ThirdPartyIT {
                 ""
             })
     void pluginProvidesHttpEndpoints(String provides) throws Exception {
-        PluginBuild plugin = PluginBuild.in(folder).source("com/example/hello/Hello.java");
+        PluginBuild plugin = PluginBuild.in(directory).source("com/example/hello/Hello.java");
         if (provides.isEmpty()) {
             plugin.text("META-INF/services/dev.quoin.api.transport.PagesProvider", "com.example.hello.Hello\n");
         } else {
@@ -144,7 +144,7 @@ class ThirdPartyIT {
         plugin.jar(tree.plugin("hello.jar"));
         assertThat(listed()).containsPattern("transport +hello +- +\\S+ +plugins/hello.jar");
         try (RunningNode node = RunningNode.start(
-                        tree.command("--transport=grpc,http,hello", "--data-dir=" + folder + "/data"));
+                        tree.command("--transport=grpc,http,hello", "--data-dir=" + directory + "/data"));
                 HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + node.address() + "/hello"))
                     .build();
@@ -194,7 +194,7 @@ class ThirdPartyIT {
 
     @Test
     void reportsJarWithoutProviders() throws Exception {
-        PluginBuild.in(folder).source("com/example/library/Library.java").jar(tree.plugin("library.jar"));
+        PluginBuild.in(directory).source("com/example/library/Library.java").jar(tree.plugin("library.jar"));
         assertFails(
                 node(),
                 "plugin " + tree.plugin("library.jar")
@@ -216,7 +216,7 @@ class ThirdPartyIT {
     }
 
     private void assertServesFrom(String flag, String logged) throws Exception {
-        Path data = folder.resolve("data");
+        Path data = directory.resolve("data");
         try (RunningNode node = start(data, flag)) {
             assertThat(node.put("a", "1")).isEqualTo(2);
             assertThat(node.put("b", "2")).isEqualTo(3);
@@ -242,7 +242,7 @@ class ThirdPartyIT {
         String path = replacements.length > 0 && replacements[0].equals("com.example.treemap")
                 ? replacements[1].replace('.', '/')
                 : "com/example/treemap";
-        return PluginBuild.in(folder)
+        return PluginBuild.in(directory)
                 .source(path + "/TreeMapBackend.java", replacements)
                 .source(path + "/TreeMapCursor.java", replacements)
                 .source(path + "/TreeMapProvider.java", replacements);
@@ -260,7 +260,7 @@ class ThirdPartyIT {
     }
 
     private Outcome node(String... arguments) throws Exception {
-        return Outcome.of(tree.command(arguments).directory(folder.toFile()));
+        return Outcome.of(tree.command(arguments).directory(directory.toFile()));
     }
 
     private static void assertFails(Outcome outcome, String message) {

@@ -16,9 +16,9 @@ record Tree(Path home) {
     }
 
     /** Creates a copy whose jars are links to the built ones. */
-    static Tree copyTo(Path folder) throws IOException {
+    static Tree copyTo(Path directory) throws IOException {
         Path built = built().home();
-        Path home = Files.createDirectories(folder);
+        Path home = Files.createDirectories(directory);
         Files.createDirectory(home.resolve("bin"));
         for (Path script : list(built.resolve("bin"))) {
             Files.copy(script, home.resolve("bin").resolve(script.getFileName()));
@@ -36,12 +36,12 @@ record Tree(Path home) {
         return home.resolve("plugins").resolve(name);
     }
 
-    Path jar(String folder, String artifact) {
-        return list(home.resolve(folder)).stream()
+    Path jar(String directory, String artifact) {
+        return list(home.resolve(directory)).stream()
                 .filter(f -> f.getFileName().toString().startsWith(artifact + "-")
                         && f.toString().endsWith(".jar"))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("no " + artifact + " in " + folder));
+                .orElseThrow(() -> new AssertionError("no " + artifact + " in " + directory));
     }
 
     ProcessBuilder command(String... arguments) {
@@ -54,16 +54,16 @@ record Tree(Path home) {
     }
 
     /** Deletes the symbolic links in a temporary directory, which JUnit would warn about during cleanup. */
-    static void unlink(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    static void unlink(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path link : files.filter(Files::isSymbolicLink).toList()) {
                 Files.delete(link);
             }
         }
     }
 
-    static List<Path> list(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
+    static List<Path> list(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -33,40 +33,40 @@ import org.jspecify.annotations.Nullable;
 public final class ApiClient implements AutoCloseable {
 
     private static final int LARGEST_MESSAGE = 512 << 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ManagedChannel connection;
     private final Channel channel;
-    private final Duration patience;
+    private final Duration timeout;
     private final @Nullable EventLoopGroup ownLoop;
 
     public ApiClient(Ports ports) {
-        this(ports, PATIENCE);
+        this(ports, TIMEOUT);
     }
 
-    /** @param patience the deadline for each call, after which it fails with DEADLINE_EXCEEDED */
-    public ApiClient(Ports ports, Duration patience) {
-        this(builder(ports).usePlaintext(), patience, null);
+    /** @param timeout the deadline for each call, after which it fails with DEADLINE_EXCEEDED */
+    public ApiClient(Ports ports, Duration timeout) {
+        this(builder(ports).usePlaintext(), timeout, null);
     }
 
     /** Connects over TLS. The server certificate must be valid for {@code 127.0.0.1}. */
-    public ApiClient(Ports ports, Duration patience, SslContext tls) {
-        this(builder(ports).sslContext(tls), patience, null);
+    public ApiClient(Ports ports, Duration timeout, SslContext tls) {
+        this(builder(ports).sslContext(tls), timeout, null);
     }
 
-    private ApiClient(NettyChannelBuilder builder, Duration patience, @Nullable EventLoopGroup ownLoop) {
-        this.patience = patience;
+    private ApiClient(NettyChannelBuilder builder, Duration timeout, @Nullable EventLoopGroup ownLoop) {
+        this.timeout = timeout;
         this.ownLoop = ownLoop;
         this.connection = builder.build();
         this.channel = connection;
     }
 
     /** Creates a client with its own event loop. Other clients share threads and can delay each other. */
-    public static ApiClient apart(Ports ports, Duration patience) {
+    public static ApiClient withOwnEventLoop(Ports ports, Duration timeout) {
         EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         NettyChannelBuilder builder =
                 builder(ports).usePlaintext().eventLoopGroup(loop).channelType(NioSocketChannel.class);
-        return new ApiClient(builder, patience, loop);
+        return new ApiClient(builder, timeout, loop);
     }
 
     private static NettyChannelBuilder builder(Ports ports) {
@@ -77,7 +77,7 @@ public final class ApiClient implements AutoCloseable {
     }
 
     private ApiClient(ApiClient other, Metadata metadata) {
-        this.patience = other.patience;
+        this.timeout = other.timeout;
         this.ownLoop = null;
         this.connection = other.connection;
         this.channel = ClientInterceptors.intercept(connection, MetadataUtils.newAttachHeadersInterceptor(metadata));
@@ -99,16 +99,16 @@ public final class ApiClient implements AutoCloseable {
 
     /** Calls a unary method asynchronously. */
     public CompletableFuture<Message> callAsync(EtcdMethods method, Message request) {
-        CompletableFuture<Message> answer = new CompletableFuture<>();
+        CompletableFuture<Message> response = new CompletableFuture<>();
         ClientCalls.asyncUnaryCall(channel.newCall(descriptor(method), options()), request, new StreamObserver<>() {
             @Override
             public void onNext(Message message) {
-                answer.complete(message);
+                response.complete(message);
             }
 
             @Override
             public void onError(Throwable error) {
-                answer.completeExceptionally(error);
+                response.completeExceptionally(error);
             }
 
             @Override
@@ -116,7 +116,7 @@ public final class ApiClient implements AutoCloseable {
                 // onNext has already delivered the response.
             }
         });
-        return answer;
+        return response;
     }
 
     /** Calls a server-streaming method and collects the responses. */
@@ -132,8 +132,8 @@ public final class ApiClient implements AutoCloseable {
      *
      * @return the observer to send requests to
      */
-    public StreamObserver<Message> open(EtcdMethods method, StreamObserver<Message> answers) {
-        return ClientCalls.asyncBidiStreamingCall(channel.newCall(descriptor(method), CallOptions.DEFAULT), answers);
+    public StreamObserver<Message> open(EtcdMethods method, StreamObserver<Message> responses) {
+        return ClientCalls.asyncBidiStreamingCall(channel.newCall(descriptor(method), CallOptions.DEFAULT), responses);
     }
 
     /** Opens a bidirectional stream. */
@@ -150,7 +150,7 @@ public final class ApiClient implements AutoCloseable {
     }
 
     private CallOptions options() {
-        return CallOptions.DEFAULT.withDeadlineAfter(patience.toNanos(), TimeUnit.NANOSECONDS);
+        return CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private static MethodDescriptor<Message, Message> descriptor(EtcdMethods method) {

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 public final class ApiStream implements AutoCloseable {
 
     private static final int WINDOW = 16;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final ClientCall<Message, Message> call;
 
@@ -63,9 +63,9 @@ public final class ApiStream implements AutoCloseable {
 
     private Object take() {
         try {
-            Object next = arrived.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            Object next = arrived.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             if (next == null) {
-                throw new AssertionError("no message on the stream within " + PATIENCE);
+                throw new AssertionError("no message on the stream within " + TIMEOUT);
             }
             return next;
         } catch (InterruptedException e) {

@@ -9,7 +9,7 @@ import java.util.List;
 /** A command that runs until it is stopped, such as a watch. */
 public final class BackgroundCommand implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Process process;
     private final OutputLines output;
@@ -49,7 +49,7 @@ public final class BackgroundCommand implements AutoCloseable {
     public List<String> end() {
         // Process.destroy would also close the pipes and discard unread output.
         process.toHandle().destroy();
-        return output.toEnd(PATIENCE);
+        return output.toEnd(TIMEOUT);
     }
 
     @Override

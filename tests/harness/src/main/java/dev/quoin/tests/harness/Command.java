@@ -65,19 +65,19 @@ public final class Command {
      * Runs the command to completion.
      *
      * @param input the text for its standard input
-     * @param patience the timeout, after which the command is killed
+     * @param timeout the timeout, after which the command is killed
      * @throws AssertionError on timeout
      */
-    public CommandResult run(String input, Duration patience) {
+    public CommandResult run(String input, Duration timeout) {
         Process process = start();
         CompletableFuture<byte[]> output = drain(process.getInputStream());
         CompletableFuture<byte[]> errors = drain(process.getErrorStream());
         write(process, input);
         try {
-            if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
                 throw new AssertionError(
-                        "still running after " + patience + ": " + this + "\n" + text(output) + text(errors));
+                        "still running after " + timeout + ": " + this + "\n" + text(output) + text(errors));
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();
@@ -95,7 +95,7 @@ public final class Command {
         builder.environment().put("QUOIN_JAVA_OPTS", JAVA_OPTIONS);
         builder.environment().putAll(environment);
         try {
-            return Leftovers.watch(builder.start());
+            return ChildProcesses.watch(builder.start());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

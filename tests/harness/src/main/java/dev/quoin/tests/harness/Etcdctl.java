@@ -7,7 +7,7 @@ import java.util.List;
 /** Runs etcd's command-line client against one or more members. */
 public final class Etcdctl {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Peer peer;
     private final String endpoints;
@@ -29,7 +29,7 @@ public final class Etcdctl {
 
     /** Runs a command with the given standard input. */
     public CommandResult run(List<String> words, String input) {
-        return command(words).run(input, PATIENCE);
+        return command(words).run(input, TIMEOUT);
     }
 
     /** Starts a command that runs until it is stopped. */

@@ -18,7 +18,7 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** TLS helpers for tests, with an optional certificate. */
 public final class Handshake {
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     /** The HTTP/2 client connection preface. */
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -52,10 +52,10 @@ public final class Handshake {
      * <p>With TLS 1.3, the server validates the certificate after the client's handshake has completed. This method
      * therefore waits for the first bytes from the server, which a member sends unprompted.
      */
-    static boolean isAccepted(int port, IssuedCertificate shown, Authority trusted) {
+    public static boolean isAccepted(int port, IssuedCertificate shown, Authority trusted) {
         try (SSLSocket socket =
                 (SSLSocket) context(shown, trusted).getSocketFactory().createSocket("127.0.0.1", port)) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.startHandshake();
             socket.getOutputStream().write(PREFACE);
             return socket.getInputStream().read() >= 0;

@@ -30,7 +30,7 @@ public class History {
     private final TreeMap<Long, ByteString> acknowledged = new TreeMap<>();
 
     /** Maps revisions to the values that the member reported after its last restart. */
-    private final TreeMap<Long, ByteString> told = new TreeMap<>();
+    private final TreeMap<Long, ByteString> observed = new TreeMap<>();
 
     /** Creates a history for an empty store. */
     public History() {
@@ -61,7 +61,7 @@ public class History {
     }
 
     /** Returns a snapshot of this history, for verifying a copy of the member taken at this point. */
-    synchronized History soFar() {
+    public synchronized History soFar() {
         History copy = new History(before);
         copy.sent.putAll(sent);
         copy.acknowledged.putAll(acknowledged);
@@ -69,7 +69,7 @@ public class History {
     }
 
     /** Returns a view that records sent puts but ignores their acknowledgments. */
-    History deaf() {
+    History ignoringAcknowledgments() {
         History whole = this;
         return new History() {
             @Override
@@ -94,17 +94,17 @@ public class History {
      * @return the number of newly verified puts that were stored but never acknowledged
      */
     public synchronized int verify(ApiClient client) {
-        long from = told.isEmpty() ? before + 1 : told.lastKey() + 1;
+        long from = observed.isEmpty() ? before + 1 : observed.lastKey() + 1;
         return verifyFrom(client, from);
     }
 
     /** Verifies the whole history again, and then the current state. */
     public synchronized void verifyAll(ApiClient client) {
         verify(client);
-        Map<Long, ByteString> first = new TreeMap<>(told);
-        told.clear();
+        Map<Long, ByteString> first = new TreeMap<>(observed);
+        observed.clear();
         verifyFrom(client, before + 1);
-        assertThat(told).as("history, read again").isEqualTo(first);
+        assertThat(observed).as("history, read again").isEqualTo(first);
         verifyHead(client);
     }
 
@@ -113,17 +113,17 @@ public class History {
                 .getHeader()
                 .getRevision();
         readEvents(client, from, now);
-        assertThat(told.isEmpty() ? before : told.lastKey())
+        assertThat(observed.isEmpty() ? before : observed.lastKey())
                 .as("a put at every revision")
                 .isEqualTo(now);
-        assertThat(told.size()).as("one put at every revision").isEqualTo((int) (now - before));
+        assertThat(observed.size()).as("one put at every revision").isEqualTo((int) (now - before));
         acknowledged
                 .tailMap(from)
-                .forEach((revision, value) -> assertThat(told.get(revision))
+                .forEach((revision, value) -> assertThat(observed.get(revision))
                         .as("the put that was acknowledged at revision " + revision)
                         .isEqualTo(value));
-        assertThat(told.values()).as("values of all applied puts").doesNotHaveDuplicates();
-        return told.tailMap(from).size() - acknowledged.tailMap(from).size();
+        assertThat(observed.values()).as("values of all applied puts").doesNotHaveDuplicates();
+        return observed.tailMap(from).size() - acknowledged.tailMap(from).size();
     }
 
     private void readEvents(ApiClient client, long from, long now) {
@@ -137,7 +137,7 @@ public class History {
                             .setRangeEnd(ALL)
                             .setStartRevision(from))
                     .build());
-            while (told.isEmpty() || told.lastKey() < now) {
+            while (observed.isEmpty() || observed.lastKey() < now) {
                 watch.next(WatchResponse.class).getEventsList().forEach(this::note);
             }
         }
@@ -148,7 +148,7 @@ public class History {
         assertThat(sent.get(kv.getValue()))
                 .as("the key that " + kv.getValue().toStringUtf8() + " was put to")
                 .isEqualTo(kv.getKey());
-        assertThat(told.put(kv.getModRevision(), kv.getValue()))
+        assertThat(observed.put(kv.getModRevision(), kv.getValue()))
                 .as("another put at revision " + kv.getModRevision())
                 .isNull();
     }
@@ -156,7 +156,7 @@ public class History {
     /** Verifies that the current keys and values match the history. */
     private void verifyHead(ApiClient client) {
         Map<ByteString, ByteString> expected = new HashMap<>();
-        told.values().forEach(value -> expected.put(sent.get(value), value));
+        observed.values().forEach(value -> expected.put(sent.get(value), value));
         Map<ByteString, ByteString> actual = new HashMap<>();
         all(client, RangeRequest.newBuilder().setMinModRevision(before + 1))
                 .getKvsList()

@@ -32,9 +32,9 @@ public final class Node implements AutoCloseable {
     }
 
     /** Waits up to the timeout until the node serves clients. */
-    public void awaitReady(Duration patience) {
+    public void awaitReady(Duration timeout) {
         log.awaitLine(
-                line -> line.contains("ready to serve client requests"), patience, "the ready message");
+                line -> line.contains("ready to serve client requests"), timeout, "the ready message");
     }
 
     public NodeSpec spec() {
@@ -51,7 +51,7 @@ public final class Node implements AutoCloseable {
     }
 
     /** Returns the last 20 log lines, for failure messages. */
-    public String lastWords() {
+    public String logTail() {
         List<String> lines = log.soFar();
         return "  " + String.join("\n  ", lines.subList(Math.max(0, lines.size() - 20), lines.size()));
     }

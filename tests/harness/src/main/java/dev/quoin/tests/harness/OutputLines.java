@@ -33,19 +33,19 @@ public final class OutputLines {
     }
 
     /** Waits for the stream to end and returns all lines. */
-    public List<String> toEnd(Duration patience) {
-        await(patience, "its end", all -> Optional.ofNullable(ended ? all : null));
+    public List<String> toEnd(Duration timeout) {
+        await(timeout, "its end", all -> Optional.ofNullable(ended ? all : null));
         return soFar();
     }
 
     /** Waits until at least {@code count} lines have arrived. */
-    public void awaitCount(int count, Duration patience) {
-        await(patience, count + " lines", all -> Optional.ofNullable(all.size() >= count ? all : null));
+    public void awaitCount(int count, Duration timeout) {
+        await(timeout, count + " lines", all -> Optional.ofNullable(all.size() >= count ? all : null));
     }
 
     /** Returns the first matching line, waiting for it if necessary. */
-    public String awaitLine(Predicate<String> wanted, Duration patience, String what) {
-        return await(patience, what, all -> all.stream().filter(wanted).findFirst());
+    public String awaitLine(Predicate<String> wanted, Duration timeout, String what) {
+        return await(timeout, what, all -> all.stream().filter(wanted).findFirst());
     }
 
     /**
@@ -53,16 +53,16 @@ public final class OutputLines {
      *
      * @throws AssertionError with all lines, on timeout or if the stream ends first
      */
-    private synchronized <T> T await(Duration patience, String what, Function<List<String>, Optional<T>> question) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    private synchronized <T> T await(Duration timeout, String what, Function<List<String>, Optional<T>> probe) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
-            Optional<T> answer = question.apply(lines);
-            if (answer.isPresent()) {
-                return answer.get();
+            Optional<T> result = probe.apply(lines);
+            if (result.isPresent()) {
+                return result.get();
             }
             long left = (deadline - System.nanoTime()) / 1_000_000;
             if (ended || left <= 0) {
-                throw new AssertionError(name + (ended ? " ended" : " timed out after " + patience) + " before " + what
+                throw new AssertionError(name + (ended ? " ended" : " timed out after " + timeout) + " before " + what
                         + ":\n  " + String.join("\n  ", lines));
             }
             pause(left);

@@ -18,12 +18,12 @@ public final class ProcessMemory {
         return mib("VmRSS:");
     }
 
-    /** Returns the peak resident memory since the process started or {@link #forgetPeak} was last called. */
+    /** Returns the peak resident memory since the process started or {@link #resetPeak} was last called. */
     public long peakMib() {
         return mib("VmHWM:");
     }
 
-    public void forgetPeak() {
+    public void resetPeak() {
         try {
             Files.writeString(process.resolve("clear_refs"), "5");
         } catch (IOException e) {

@@ -89,16 +89,16 @@ public record ServerProgram(Kind kind, Path executable, boolean sharedLog) {
 
     /** Returns the repository root, which is the nearest enclosing directory that contains {@code mvnw}. */
     private static Path checkout() {
-        Path folder = Path.of("").toAbsolutePath();
-        while (!Files.isRegularFile(folder.resolve("mvnw"))) {
-            Path parent = folder.getParent();
+        Path directory = Path.of("").toAbsolutePath();
+        while (!Files.isRegularFile(directory.resolve("mvnw"))) {
+            Path parent = directory.getParent();
             if (parent == null) {
                 throw new IllegalStateException(
                         "not inside a checkout: " + Path.of("").toAbsolutePath());
             }
-            folder = parent;
+            directory = parent;
         }
-        return folder;
+        return directory;
     }
 
     @Override

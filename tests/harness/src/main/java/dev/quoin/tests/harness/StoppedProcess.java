@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /** Keeps a node suspended with SIGSTOP until this object is closed. */
 public final class StoppedProcess implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final long LOOK_AGAIN_NANOS = 1_000_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final long POLL_NANOS = 1_000_000;
 
     private final Node node;
 
@@ -25,17 +25,17 @@ public final class StoppedProcess implements AutoCloseable {
     public static StoppedProcess of(Node node) {
         signal("-STOP", node);
         StoppedProcess stopped = new StoppedProcess(node);
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!stopped.standsStill()) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (!stopped.allThreadsStopped()) {
             if (System.nanoTime() > deadline) {
-                throw new AssertionError("still running " + PATIENCE + " after SIGSTOP");
+                throw new AssertionError("still running " + TIMEOUT + " after SIGSTOP");
             }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
         return stopped;
     }
 
-    private boolean standsStill() {
+    private boolean allThreadsStopped() {
         try (Stream<Path> threads = Files.list(Path.of("/proc/" + node.pid() + "/task"))) {
             return threads.allMatch(StoppedProcess::isStopped);
         } catch (IOException e) {
@@ -55,7 +55,7 @@ public final class StoppedProcess implements AutoCloseable {
 
     private static void signal(String signal, Node node) {
         new Command(List.of("kill", signal, Long.toString(node.pid())))
-                .run("", PATIENCE)
+                .run("", TIMEOUT)
                 .expectSuccess();
     }
 

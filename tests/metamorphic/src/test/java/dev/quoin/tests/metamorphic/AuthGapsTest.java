@@ -72,37 +72,37 @@ class AuthGapsTest {
                     .addSuccess(putting("w/" + depth))
                     .addFailure(RequestOp.newBuilder().setRequestTxn(depth == 0 ? inner : outer.build()));
         }
-        assertThat(auth.ask("u", EtcdMethods.KV_TXN, outer.build())).isEqualTo(DENIED);
+        assertThat(auth.send("u", EtcdMethods.KV_TXN, outer.build())).isEqualTo(DENIED);
         TxnRequest comparing = TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder().setKey(bytes("secret")))
                 .build();
         TxnRequest nested = TxnRequest.newBuilder()
                 .addSuccess(RequestOp.newBuilder().setRequestTxn(comparing))
                 .build();
-        assertThat(auth.ask("u", EtcdMethods.KV_TXN, nested)).isEqualTo(DENIED);
+        assertThat(auth.send("u", EtcdMethods.KV_TXN, nested)).isEqualTo(DENIED);
     }
 
     @Test
     void previousValueInTransactionRequiresReadPermission() {
         PutRequest put =
                 PutRequest.newBuilder().setKey(bytes("w/a")).setPrevKv(true).build();
-        assertThat(auth.ask(
+        assertThat(auth.send(
                         "u",
                         EtcdMethods.KV_PUT,
                         put.toBuilder().setPrevKv(false).build()))
                 .isEmpty();
-        assertThat(auth.ask("u", EtcdMethods.KV_PUT, put)).isEqualTo(DENIED);
-        assertThat(auth.ask("u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestPut(put))))
+        assertThat(auth.send("u", EtcdMethods.KV_PUT, put)).isEqualTo(DENIED);
+        assertThat(auth.send("u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestPut(put))))
                 .isEqualTo(DENIED);
         DeleteRangeRequest deletion = DeleteRangeRequest.newBuilder()
                 .setKey(bytes("w/a"))
                 .setPrevKv(true)
                 .build();
-        assertThat(auth.ask("u", EtcdMethods.KV_DELETE_RANGE, deletion)).isEqualTo(DENIED);
-        assertThat(auth.ask("u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestDeleteRange(deletion))))
+        assertThat(auth.send("u", EtcdMethods.KV_DELETE_RANGE, deletion)).isEqualTo(DENIED);
+        assertThat(auth.send("u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestDeleteRange(deletion))))
                 .isEqualTo(DENIED);
         Compare compare = Compare.newBuilder().setKey(bytes("w/a")).build();
-        assertThat(auth.ask(
+        assertThat(auth.send(
                         "u",
                         EtcdMethods.KV_TXN,
                         TxnRequest.newBuilder().addCompare(compare).build()))
@@ -116,11 +116,11 @@ class AuthGapsTest {
                 LeaseGrantRequest.newBuilder().setID(7).setTTL(1000).build());
         PutRequest put =
                 PutRequest.newBuilder().setKey(bytes("w/a")).setLease(7).build();
-        assertThat(auth.ask("u", EtcdMethods.KV_PUT, put)).isEmpty();
+        assertThat(auth.send("u", EtcdMethods.KV_PUT, put)).isEmpty();
         auth.expectOk(
                 EtcdMethods.KV_PUT, put.toBuilder().setKey(bytes("secret")).build());
-        assertThat(auth.ask("u", EtcdMethods.KV_PUT, put)).isEqualTo(DENIED);
-        assertThat(auth.ask("u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestPut(put))))
+        assertThat(auth.send("u", EtcdMethods.KV_PUT, put)).isEqualTo(DENIED);
+        assertThat(auth.send("u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestPut(put))))
                 .isEqualTo(DENIED);
         RecordedCall renewal = auth.open(
                 "u",
@@ -128,7 +128,7 @@ class AuthGapsTest {
                 LeaseKeepAliveRequest.newBuilder().setID(7).build());
         core.runUntil("the renewal is answered", renewal::isEnded);
         assertThat(renewal.text()).isEqualTo(DENIED);
-        assertThat(auth.ask("u", EtcdMethods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance()))
+        assertThat(auth.send("u", EtcdMethods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance()))
                 .isEqualTo(DENIED);
     }
 
@@ -142,7 +142,7 @@ class AuthGapsTest {
                 .setKey(bytes("r"))
                 .setRangeEnd(bytes(OPEN))
                 .build();
-        assertThat(auth.ask("u", EtcdMethods.KV_RANGE, from)).isEqualTo(DENIED);
+        assertThat(auth.send("u", EtcdMethods.KV_RANGE, from)).isEqualTo(DENIED);
         RecordedCall stream = auth.open("u", EtcdMethods.KV_RANGE_STREAM, from);
         core.runUntil("the stream has ended", stream::isEnded);
         assertThat(stream.text()).isEqualTo(DENIED);
@@ -150,15 +150,15 @@ class AuthGapsTest {
 
     @Test
     void maintenanceRequiresAuthentication() {
-        assertThat(auth.ask(null, EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))
+        assertThat(auth.send(null, EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))
                 .isEqualTo(NOBODY);
-        assertThat(auth.ask("u", EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))
+        assertThat(auth.send("u", EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))
                 .isEmpty();
-        assertThat(auth.ask(null, EtcdMethods.MAINTENANCE_ALARM, AlarmRequest.getDefaultInstance()))
+        assertThat(auth.send(null, EtcdMethods.MAINTENANCE_ALARM, AlarmRequest.getDefaultInstance()))
                 .isEqualTo(NOBODY);
-        assertThat(auth.ask(null, EtcdMethods.MEMBER_LIST, MemberListRequest.getDefaultInstance()))
+        assertThat(auth.send(null, EtcdMethods.MEMBER_LIST, MemberListRequest.getDefaultInstance()))
                 .isEqualTo(NOBODY);
-        assertThat(auth.ask(
+        assertThat(auth.send(
                         null,
                         EtcdMethods.LEASE_GRANT,
                         LeaseGrantRequest.newBuilder().setTTL(9).build()))
@@ -180,8 +180,8 @@ class AuthGapsTest {
     }
 
     private void assertOnlyRoot(EtcdMethods method, com.google.protobuf.Message request) {
-        assertThat(auth.ask(null, method, request)).as(method + " of nobody").isEqualTo(NOBODY);
-        assertThat(auth.ask("u", method, request)).as(method + " of a user").isEqualTo(DENIED);
+        assertThat(auth.send(null, method, request)).as(method + " of nobody").isEqualTo(NOBODY);
+        assertThat(auth.send("u", method, request)).as(method + " of a user").isEqualTo(DENIED);
     }
 
     @Test
@@ -191,10 +191,10 @@ class AuthGapsTest {
                 .setPassword(AuthSetUp.PASSWORD)
                 .build();
         auth.expectOk(EtcdMethods.AUTH_USER_CHANGE_PASSWORD, change);
-        assertThat(auth.ask("u", EtcdMethods.AUTH_STATUS, AuthStatusRequest.getDefaultInstance()))
+        assertThat(auth.send("u", EtcdMethods.AUTH_STATUS, AuthStatusRequest.getDefaultInstance()))
                 .isEqualTo(EtcdError.INVALID_AUTH_TOKEN.text());
         auth.logIn("u");
-        assertThat(auth.ask("u", EtcdMethods.AUTH_STATUS, AuthStatusRequest.getDefaultInstance()))
+        assertThat(auth.send("u", EtcdMethods.AUTH_STATUS, AuthStatusRequest.getDefaultInstance()))
                 .isEmpty();
     }
 
@@ -205,7 +205,7 @@ class AuthGapsTest {
                 .setName("u")
                 .setPassword(AuthSetUp.PASSWORD)
                 .build();
-        assertThat(auth.ask(null, EtcdMethods.AUTHENTICATE, login)).isEqualTo(EtcdError.AUTH_NOT_ENABLED.text());
+        assertThat(auth.send(null, EtcdMethods.AUTHENTICATE, login)).isEqualTo(EtcdError.AUTH_NOT_ENABLED.text());
     }
 
     private String watch(String user, String key, String end) throws Exception {

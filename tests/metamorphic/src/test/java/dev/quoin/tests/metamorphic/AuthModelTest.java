@@ -120,7 +120,7 @@ class AuthModelTest {
         boolean permitted = model.permits(user, request);
         String answer = AuthRequests.method(request) == EtcdMethods.WATCH
                 ? watch(core, auth, user, request)
-                : auth.ask(user, AuthRequests.method(request), request);
+                : auth.send(user, AuthRequests.method(request), request);
         if (answer.equals(EtcdError.DUPLICATE_KEY.text())) {
             return;
         }

@@ -35,7 +35,7 @@ final class AuthSetUp {
      *
      * @param user the caller, or null for an unauthenticated request
      */
-    String ask(@Nullable String user, EtcdMethods method, Message request) {
+    String send(@Nullable String user, EtcdMethods method, Message request) {
         RecordedCall call = core.callAs(user == null ? null : tokens.get(user), method, request);
         return call.isOk() ? "" : call.text();
     }
@@ -110,6 +110,6 @@ final class AuthSetUp {
 
     /** Sends a request, as root if authentication is on. */
     void expectOk(EtcdMethods method, Message request) {
-        assertThat(ask("root", method, request)).as("%s %s", method, request).isEmpty();
+        assertThat(send("root", method, request)).as("%s %s", method, request).isEmpty();
     }
 }

@@ -6,7 +6,7 @@ import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageBackendProvider;
-import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.fixture.SimulatedNode;
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** A complete node on a backend, driven through its API in one thread and in virtual time. It can be restarted. */
 final class CoreUnderTest implements AutoCloseable {
 
-    private static final FoundingMembers FOUNDERS =
-            new FoundingMembers(Map.of("default", List.of("http://localhost:2380")), "etcd-cluster");
+    private static final InitialMembers FOUNDERS =
+            new InitialMembers(Map.of("default", List.of("http://localhost:2380")), "etcd-cluster");
 
     static final MemberIdentity IDENTITY = FOUNDERS.identity("default");
 

@@ -42,8 +42,8 @@ class CorruptionTest {
 
     @Test
     void alarmNamesCorruptMemberAndBlocksWrites() throws Exception {
-        try (Trio trio = Trio.start(new MapdbBackendProvider(), folder)) {
-            Trio.Member asked = trio.member(0);
+        try (ThreeMemberCluster trio = ThreeMemberCluster.start(new MapdbBackendProvider(), folder)) {
+            ThreeMemberCluster.Member asked = trio.member(0);
             for (int i = 0; i < 20; i++) {
                 assertThat(asked.call(EtcdMethods.KV_PUT, put("key" + i, "value"))
                                 .isOk())
@@ -53,7 +53,7 @@ class CorruptionTest {
             trio.run(CHECKED);
             assertThat(alarms(asked)).isEmpty();
 
-            Trio.Member altered = trio.member(2);
+            ThreeMemberCluster.Member altered = trio.member(2);
             trio.run(Duration.ofSeconds(15));
             altered.stop();
             alter(altered, "key3");
@@ -70,7 +70,7 @@ class CorruptionTest {
                 assertThat(alarm.getAlarm()).isEqualTo(AlarmType.CORRUPT);
                 assertThat(alarm.getMemberID()).isEqualTo(altered.identity.memberId());
             });
-            for (int i = 0; i < Trio.COUNT; i++) {
+            for (int i = 0; i < ThreeMemberCluster.COUNT; i++) {
                 assertRefusesWrites(trio.member(i));
             }
             AlarmRequest disarm = AlarmRequest.newBuilder()
@@ -83,7 +83,7 @@ class CorruptionTest {
         }
     }
 
-    private static void assertRefusesWrites(Trio.Member member) {
+    private static void assertRefusesWrites(ThreeMemberCluster.Member member) {
         RangeRequest range = RangeRequest.newBuilder().setKey(utf8("key1")).build();
         assertThat(member.call(EtcdMethods.KV_RANGE, range).isOk()).isTrue();
         assertThat(member.call(EtcdMethods.KV_PUT, put("new", "")).text()).isEqualTo(CORRUPT);
@@ -107,7 +107,7 @@ class CorruptionTest {
     }
 
     /** Changes one letter of a key's stored value. */
-    private static void alter(Trio.Member member, String key) {
+    private static void alter(ThreeMemberCluster.Member member, String key) {
         byte[] name = key.getBytes(StandardCharsets.UTF_8);
         try (StorageBackend store = member.open();
                 WriteTxn txn = store.begin()) {
@@ -122,13 +122,13 @@ class CorruptionTest {
         }
     }
 
-    private static void compact(Trio.Member member, long revision) {
+    private static void compact(ThreeMemberCluster.Member member, long revision) {
         CompactionRequest request =
                 CompactionRequest.newBuilder().setRevision(revision).build();
         assertThat(member.call(EtcdMethods.KV_COMPACT, request).isOk()).isTrue();
     }
 
-    private static List<AlarmMember> alarms(Trio.Member member) throws InvalidProtocolBufferException {
+    private static List<AlarmMember> alarms(ThreeMemberCluster.Member member) throws InvalidProtocolBufferException {
         AlarmRequest request =
                 AlarmRequest.newBuilder().setAction(AlarmAction.GET).build();
         RecordedCall call = member.call(EtcdMethods.MAINTENANCE_ALARM, request);

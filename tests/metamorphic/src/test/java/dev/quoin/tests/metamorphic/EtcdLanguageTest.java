@@ -26,12 +26,12 @@ class EtcdLanguageTest {
 
     @Test
     void membersAgreeWithEitherPeerProtocol() throws Exception {
-        try (Trio trio = Trio.start(new MapdbBackendProvider(), folder)) {
+        try (ThreeMemberCluster trio = ThreeMemberCluster.start(new MapdbBackendProvider(), folder)) {
             for (int round = 0; round < ROUNDS; round++) {
-                for (int i = 0; i < Trio.COUNT; i++) {
-                    trio.member(i).speakAsEtcd(round < ROUNDS - 1 && (round + i) % Trio.COUNT == 0);
+                for (int i = 0; i < ThreeMemberCluster.COUNT; i++) {
+                    trio.member(i).speakAsEtcd(round < ROUNDS - 1 && (round + i) % ThreeMemberCluster.COUNT == 0);
                 }
-                for (int i = 0; i < Trio.COUNT; i++) {
+                for (int i = 0; i < ThreeMemberCluster.COUNT; i++) {
                     PutRequest put = PutRequest.newBuilder()
                             .setKey(ByteString.copyFromUtf8("key" + i))
                             .setValue(ByteString.copyFromUtf8("round" + round))
@@ -41,7 +41,7 @@ class EtcdLanguageTest {
                 }
                 CompactionRequest compaction =
                         CompactionRequest.newBuilder().setRevision(2L + round).build();
-                assertThat(trio.member(round % Trio.COUNT)
+                assertThat(trio.member(round % ThreeMemberCluster.COUNT)
                                 .call(EtcdMethods.KV_COMPACT, compaction)
                                 .isOk())
                         .isTrue();
@@ -51,9 +51,9 @@ class EtcdLanguageTest {
         }
     }
 
-    private static Set<Integer> hashes(Trio trio) throws Exception {
+    private static Set<Integer> hashes(ThreeMemberCluster trio) throws Exception {
         Set<Integer> hashes = new HashSet<>();
-        for (int i = 0; i < Trio.COUNT; i++) {
+        for (int i = 0; i < ThreeMemberCluster.COUNT; i++) {
             RecordedCall call =
                     trio.member(i).call(EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance());
             assertThat(call.isOk()).isTrue();

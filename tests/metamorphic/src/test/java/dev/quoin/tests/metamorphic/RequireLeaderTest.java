@@ -33,8 +33,8 @@ class RequireLeaderTest {
 
     @Test
     void callsThatRequireLeaderFailWithoutOne() {
-        try (Trio trio = Trio.start(new MapdbBackendProvider(), folder)) {
-            Trio.Member member = trio.member(0);
+        try (ThreeMemberCluster trio = ThreeMemberCluster.start(new MapdbBackendProvider(), folder)) {
+            ThreeMemberCluster.Member member = trio.member(0);
             RecordedCall bound = member.stream(EtcdMethods.WATCH, WATCH, true);
             RecordedCall unbound = member.stream(EtcdMethods.WATCH, WATCH, false);
             trio.run(Duration.ofSeconds(1));

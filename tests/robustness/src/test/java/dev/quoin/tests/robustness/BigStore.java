@@ -27,7 +27,7 @@ public final class BigStore {
 
     private static final int PAGE_KEYS = 10_000;
     private static final int GETS = 1_000;
-    private static final int KEYS_A_TXN = 100;
+    private static final int KEYS_PER_TXN = 100;
     private static final int IN_FLIGHT = 8;
 
     private BigStore() {}
@@ -37,10 +37,10 @@ public final class BigStore {
         Random random = new Random(512);
         Semaphore free = new Semaphore(IN_FLIGHT);
         AtomicReference<Throwable> failure = new AtomicReference<>();
-        for (int first = 0; first < keys && failure.get() == null; first += KEYS_A_TXN) {
+        for (int first = 0; first < keys && failure.get() == null; first += KEYS_PER_TXN) {
             free.acquire();
-            TxnRequest txn = txn(first, Math.min(keys, first + KEYS_A_TXN), random);
-            client.callAsync(EtcdMethods.KV_TXN, txn).whenComplete((answer, error) -> {
+            TxnRequest txn = txn(first, Math.min(keys, first + KEYS_PER_TXN), random);
+            client.callAsync(EtcdMethods.KV_TXN, txn).whenComplete((response, error) -> {
                 if (error != null) {
                     failure.set(error);
                 }

@@ -40,7 +40,7 @@ class BigStoreIT {
     private static final String BAR = System.getProperty("quoin.bigstore.bar", "");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final Table table = new Table(
             "run", "empty [s]", "full, after SIGTERM [s]", "ratio", "full, after SIGKILL [s]", "ratio", "peak [MiB]");
@@ -126,7 +126,7 @@ class BigStoreIT {
     }
 
     private NodeSpec spec(String dataDir) {
-        return NodeSpec.of(ServerProgram.underTest(), folder.resolve(dataDir))
+        return NodeSpec.of(ServerProgram.underTest(), directory.resolve(dataDir))
                 .flag("--quota-backend-bytes", Long.toString(64L << 30))
                 .environment("QUOIN_JAVA_OPTS", "-Xmx" + HEAP);
     }

@@ -30,7 +30,7 @@ class ForceNewClusterIT {
     private static final int PUTS = 100;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void lastMemberFormsNewClusterWithAllData() {
@@ -55,7 +55,7 @@ class ForceNewClusterIT {
                 .mapToObj(i -> "m" + i + "=" + ports.get(i).peerUrl())
                 .collect(Collectors.joining(","));
         return IntStream.range(0, MEMBERS)
-                .mapToObj(i -> NodeSpec.on(ports.get(i), ServerProgram.underTest(), folder.resolve("m" + i))
+                .mapToObj(i -> NodeSpec.on(ports.get(i), ServerProgram.underTest(), directory.resolve("m" + i))
                         .flag("--name", "m" + i)
                         .flag("--initial-cluster", cluster))
                 .toList();

@@ -34,13 +34,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that etcd and Quoin each refuse the other's data directory and leave its files unchanged. */
 class ForeignDirectoryIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final ByteString KEY = ByteString.copyFromUtf8("a");
 
     private final ServerProgram quoin = ServerProgram.underTest();
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @BeforeEach
     void requireQuoinAndEtcd() {
@@ -50,12 +50,12 @@ class ForeignDirectoryIT {
 
     @Test
     void etcdRejectsQuoinDataDirectory() {
-        etcdEndsOn(folder.resolve("data"), folder.resolve("data/member/wal"), Set.of());
+        etcdEndsOn(directory.resolve("data"), directory.resolve("data/member/wal"), Set.of());
     }
 
     @Test
     void etcdRejectsQuoinWalDirectory() {
-        etcdEndsOn(folder.resolve("data"), folder.resolve("log"), Set.of("--wal-dir"));
+        etcdEndsOn(directory.resolve("data"), directory.resolve("log"), Set.of("--wal-dir"));
     }
 
     private void etcdEndsOn(Path data, Path log, Set<String> walDir) {
@@ -64,13 +64,13 @@ class ForeignDirectoryIT {
         putAndStop(ours);
         for (Peer peer :
                 new LinkedHashSet<>(List.of(Peer.require(), Peer.findNewest().orElseThrow()))) {
-            Map<Path, Long> before = files(folder);
+            Map<Path, Long> before = files(directory);
             NodeSpec theirs = NodeSpec.on(ours.ports(), peer.server(), data);
             walDir.forEach(flag -> theirs.flag(flag, log.toString()));
-            CommandResult result = theirs.command().run("", PATIENCE);
+            CommandResult result = theirs.command().run("", TIMEOUT);
             assertThat(result.exitCode()).isNotZero();
             assertThat(result.errors()).contains("wal: file not found");
-            Map<Path, Long> after = files(folder);
+            Map<Path, Long> after = files(directory);
             Path database = data.resolve("member/snap");
             if (Peer.findOfServedVersion().filter(peer::equals).isEmpty() || before.containsKey(database)) {
                 // Before 3.7, etcd leaves an empty database in a new subdirectory. Newer versions then open it.
@@ -81,32 +81,32 @@ class ForeignDirectoryIT {
         }
         try (Node node = ours.start();
                 ApiClient client = node.client()) {
-            RangeResponse answer = client.call(
+            RangeResponse response = client.call(
                     EtcdMethods.KV_RANGE, RangeRequest.newBuilder().setKey(KEY).build(), RangeResponse.class);
-            assertThat(answer.getCount()).isEqualTo(1);
+            assertThat(response.getCount()).isEqualTo(1);
         }
     }
 
     @Test
     void quoinRejectsEtcdDirectories() {
-        Path data = folder.resolve("etcd");
-        Path log = folder.resolve("log");
+        Path data = directory.resolve("etcd");
+        Path log = directory.resolve("log");
         putAndStop(NodeSpec.of(Peer.require().server(), data).flag("--wal-dir", log.toString()));
         refused(NodeSpec.of(quoin, data), "data directory " + data + " belongs to etcd (it has member/snap)");
         refused(
-                NodeSpec.of(quoin, folder.resolve("new")).flag("--wal-dir", log.toString()),
+                NodeSpec.of(quoin, directory.resolve("new")).flag("--wal-dir", log.toString()),
                 "--wal-dir " + log + " belongs to etcd (it has ");
     }
 
     private void refused(NodeSpec spec, String message) {
-        Map<Path, Long> before = files(folder.resolve("etcd"));
-        before.putAll(files(folder.resolve("log")));
-        CommandResult result = spec.command().run("", PATIENCE);
+        Map<Path, Long> before = files(directory.resolve("etcd"));
+        before.putAll(files(directory.resolve("log")));
+        CommandResult result = spec.command().run("", TIMEOUT);
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.errors().lines().filter(line -> !line.startsWith("{")))
                 .singleElement()
                 .satisfies(line -> assertThat(line).contains(message, "quoinutl import --from-etcd"));
-        assertThat(files(folder)).containsAllEntriesOf(before);
+        assertThat(files(directory)).containsAllEntriesOf(before);
     }
 
     private static void putAndStop(NodeSpec spec) {
@@ -121,8 +121,8 @@ class ForeignDirectoryIT {
     }
 
     /** Maps each path under a directory to a checksum of its content, or to 0 for directories. */
-    private static Map<Path, Long> files(Path folder) {
-        try (Stream<Path> all = Files.walk(folder)) {
+    private static Map<Path, Long> files(Path directory) {
+        try (Stream<Path> all = Files.walk(directory)) {
             return all.collect(Collectors.toMap(path -> path, ForeignDirectoryIT::content, (a, b) -> a, TreeMap::new));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

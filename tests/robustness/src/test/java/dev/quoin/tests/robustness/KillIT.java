@@ -28,7 +28,7 @@ class KillIT {
     private static final long SEED = Long.getLong("quoin.kill.seed", new Random().nextLong());
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final History history = new History();
 
@@ -37,7 +37,7 @@ class KillIT {
         System.out.println("rounds of kill -9: " + ROUNDS + ", -Dquoin.kill.seed=" + SEED);
         Random random = new Random(SEED);
         NodeSpec spec =
-                NodeSpec.of(ServerProgram.underTest(), folder.resolve("data")).withBothCompilers();
+                NodeSpec.of(ServerProgram.underTest(), directory.resolve("data")).withBothCompilers();
         for (int round = 1; round <= ROUNDS; round++) {
             killOnce(spec, round, random);
         }

@@ -29,13 +29,13 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class MistakesIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ServerProgram program = ServerProgram.underTest();
     private final Table table = new Table("mistake", "message", "code");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void reportsStartupMistakes() throws IOException {
@@ -76,14 +76,14 @@ class MistakesIT {
 
     private void tryAsk(ApiClient client, WrongRequest request) {
         request.preparation().accept(client);
-        String answer = request.ask(client);
-        table.row(request.mistake(), answer.substring(answer.indexOf(' ') + 1), answer.split(":", 2)[0]);
-        assertThat(answer).as(request.mistake()).isEqualTo(request.expected());
+        String response = request.ask(client);
+        table.row(request.mistake(), response.substring(response.indexOf(' ') + 1), response.split(":", 2)[0]);
+        assertThat(response).as(request.mistake()).isEqualTo(request.expected());
     }
 
     private void unreadableDirectory() throws IOException {
         String mistake = "unreadable data directory";
-        Path closed = folder.resolve("closed");
+        Path closed = directory.resolve("closed");
         Files.createDirectory(
                 closed, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("---------")));
         Optional<Command> command = spec(closed).command().unprivileged();
@@ -96,12 +96,12 @@ class MistakesIT {
     }
 
     private void foreignDirectories() throws IOException {
-        Path notes = Files.createDirectory(folder.resolve("foreign"));
+        Path notes = Files.createDirectory(directory.resolve("foreign"));
         Files.writeString(notes.resolve("notes.txt"), "somebody else's");
         tryStart("data directory of something else", spec(notes), "foreign");
         assertThat(notes.resolve("notes.txt")).hasContent("somebody else's");
         if (Peer.find().isPresent()) {
-            Path etcds = folder.resolve("of-etcd");
+            Path etcds = directory.resolve("of-etcd");
             NodeSpec.of(Peer.require().server(), etcds).start().close();
             tryStart("data directory of etcd", spec(etcds), "of-etcd");
         } else {
@@ -129,7 +129,7 @@ class MistakesIT {
     }
 
     private void tryRun(String mistake, Command command, String... named) {
-        CommandResult result = command.run("", PATIENCE);
+        CommandResult result = command.run("", TIMEOUT);
         List<String> said = new ArrayList<>(result.errors().lines().toList());
         said.addAll(result.text().lines().toList());
         said.removeIf(line -> line.isBlank() || (program.isQuoin() && line.startsWith("{")));
@@ -147,7 +147,7 @@ class MistakesIT {
     }
 
     private NodeSpec spec(String dataDir) {
-        return spec(folder.resolve(dataDir));
+        return spec(directory.resolve(dataDir));
     }
 
     private NodeSpec spec(Path dataDir) {
@@ -155,6 +155,6 @@ class MistakesIT {
     }
 
     private Path file(String name) throws IOException {
-        return Files.writeString(folder.resolve(name), "not a directory");
+        return Files.writeString(directory.resolve(name), "not a directory");
     }
 }

@@ -30,13 +30,13 @@ class OldDataIT {
     private static final long REVISION = 44;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @CsvSource({"rocksdb, 3308466405", "lmdb, 1407249603", "mapdb, 3500784232"})
     void aDirectoryWithTablesOfFormat2Opens(String backend, long hash) {
         unpack("tables-2-" + backend);
-        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder)
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory)
                 .flag("--name", "zoo")
                 .flag("--backend", backend)
                 .without("--initial-cluster");
@@ -82,7 +82,7 @@ class OldDataIT {
 
     private void unpack(String name) {
         Path archive = Path.of("src/test/resources/zoo", name + ".tar.gz").toAbsolutePath();
-        new Command(List.of("tar", "-xzf", archive.toString(), "-C", folder.toString()))
+        new Command(List.of("tar", "-xzf", archive.toString(), "-C", directory.toString()))
                 .run("", Duration.ofMinutes(1))
                 .expectSuccess();
     }

@@ -36,33 +36,33 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class PeerMistakesIT {
     private static final int ATTEMPTS = 40;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String REFUSED = "refused a peer";
 
     private final ServerProgram program = ServerProgram.underTest();
     private final Table table = new Table("mistake", "message", "lines");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void rejectsUnknownPeers() throws Exception {
-        NodeSpec spec = NodeSpec.of(program, folder.resolve("a"));
+        NodeSpec spec = NodeSpec.of(program, directory.resolve("a"));
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
             ResponseHeader self = put(client);
             String cluster = hex(self.getClusterId());
             String member = hex(self.getMemberId());
-            String stranger = hex(0x5757);
-            greet(node, "a member of another cluster", "cluster ID mismatch", "1", hex(0xbad), stranger, member);
-            greet(node, "a future version", "protocol version 99 is not supported", "99", cluster, stranger, member);
-            greet(node, "wrong target member ID", "member ID mismatch", "1", cluster, stranger, hex(0x77));
+            String unknownId = hex(0x5757);
+            greet(node, "a member of another cluster", "cluster ID mismatch", "1", hex(0xbad), unknownId, member);
+            greet(node, "a future version", "protocol version 99 is not supported", "99", cluster, unknownId, member);
+            greet(node, "wrong target member ID", "member ID mismatch", "1", cluster, unknownId, hex(0x77));
             greet(node, "sender uses this member's ID", "does not belong to another member", "1", cluster, member, member);
-            rubbish(node, "rubbish", new byte[] {1, 2, 3, 4, 5, 6, 7, 8, 9, 10});
-            rubbish(node, "a web browser", "GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            sendGarbage(node, "rubbish", new byte[] {1, 2, 3, 4, 5, 6, 7, 8, 9, 10});
+            sendGarbage(node, "a web browser", "GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             byte[] noise = new byte[4096];
             new SplittableRandom(5).nextBytes(noise);
-            rubbish(node, "a lot of rubbish", noise);
+            sendGarbage(node, "a lot of rubbish", noise);
             put(client);
         }
         table.print(program + ": unknown peers");
@@ -70,7 +70,7 @@ class PeerMistakesIT {
 
     @Test
     void rejectsMisconfiguredMembers() {
-        NodeSpec spec = NodeSpec.of(program, folder.resolve("a"));
+        NodeSpec spec = NodeSpec.of(program, directory.resolve("a"));
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
             put(client);
@@ -126,9 +126,9 @@ class PeerMistakesIT {
                     put(client);
                 }
             }
-            long told = lines(first, "failed to reach peer", url);
-            table.row("a peer that cannot be reached", "failed to reach peer", Long.toString(told));
-            assertThat(told).isEqualTo(1);
+            long logged = lines(first, "failed to reach peer", url);
+            table.row("a peer that cannot be reached", "failed to reach peer", Long.toString(logged));
+            assertThat(logged).isEqualTo(1);
             try (Node third = founder(ports.get(2), "m2", cluster).start()) {
                 await("the active peer is logged", () -> lines(first, "peer became active", url) > 0);
                 assertThat(third.pid()).isPositive();
@@ -139,7 +139,7 @@ class PeerMistakesIT {
 
     private void greet(Node node, String mistake, String words, String... hello) {
         for (int i = 0; i < ATTEMPTS; i++) {
-            try (StrangePeer peer = new StrangePeer(node.ports().peer())) {
+            try (FakePeer peer = new FakePeer(node.ports().peer())) {
                 assertThat(peer.greet(hello[0], hello[1], hello[2], hello[3]))
                         .as(mistake)
                         .startsWith("FAILED_PRECONDITION: ")
@@ -147,16 +147,16 @@ class PeerMistakesIT {
             }
         }
         await(mistake, () -> lines(node, REFUSED, words) > 0);
-        long told = lines(node, REFUSED, words);
-        table.row(mistake, words, Long.toString(told));
-        assertThat(told).as(mistake).isEqualTo(1);
+        long logged = lines(node, REFUSED, words);
+        table.row(mistake, words, Long.toString(logged));
+        assertThat(logged).as(mistake).isEqualTo(1);
     }
 
-    private void rubbish(Node node, String mistake, byte[] bytes) throws IOException {
+    private void sendGarbage(Node node, String mistake, byte[] bytes) throws IOException {
         long before = lines(node, REFUSED, "127.0.0.1", "not a member");
         for (int i = 0; i < ATTEMPTS; i++) {
             try (Socket socket = new Socket("127.0.0.1", node.ports().peer())) {
-                socket.setSoTimeout((int) PATIENCE.toMillis());
+                socket.setSoTimeout((int) TIMEOUT.toMillis());
                 OutputStream out = socket.getOutputStream();
                 out.write(bytes);
                 out.flush();
@@ -168,9 +168,9 @@ class PeerMistakesIT {
         }
         // Invalid data from the same host is logged again only if the error differs.
         await("a log line about " + mistake, () -> lines(node, REFUSED, "127.0.0.1", "not a member") > 0);
-        long told = lines(node, REFUSED, "127.0.0.1", "not a member") - before;
-        table.row(mistake, REFUSED, Long.toString(told));
-        assertThat(told).as("lines about " + mistake).isLessThanOrEqualTo(1);
+        long logged = lines(node, REFUSED, "127.0.0.1", "not a member") - before;
+        table.row(mistake, REFUSED, Long.toString(logged));
+        assertThat(logged).as("lines about " + mistake).isLessThanOrEqualTo(1);
     }
 
     private void tryJoin(String mistake, Ports ports, String cluster, String words) {
@@ -178,7 +178,7 @@ class PeerMistakesIT {
     }
 
     private void tryStart(String mistake, NodeSpec spec, String words) {
-        CommandResult result = spec.command().run("", PATIENCE);
+        CommandResult result = spec.command().run("", TIMEOUT);
         List<String> said = result.errors()
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("{"))
@@ -189,14 +189,14 @@ class PeerMistakesIT {
     }
 
     private NodeSpec member(Ports ports, String cluster, String state) {
-        return NodeSpec.on(ports, program, folder.resolve("b"))
+        return NodeSpec.on(ports, program, directory.resolve("b"))
                 .flag("--name", "b")
                 .flag("--initial-cluster", cluster)
                 .flag("--initial-cluster-state", state);
     }
 
     private NodeSpec founder(Ports ports, String name, String cluster) {
-        return NodeSpec.on(ports, program, folder.resolve(name))
+        return NodeSpec.on(ports, program, directory.resolve(name))
                 .flag("--name", name)
                 .flag("--initial-cluster", cluster);
     }

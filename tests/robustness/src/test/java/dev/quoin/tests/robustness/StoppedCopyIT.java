@@ -33,13 +33,13 @@ class StoppedCopyIT {
     private static final int ROUNDS = Integer.getInteger("quoin.copies.rounds", 2);
     private static final long SEED = Long.getLong("quoin.copies.seed", new Random().nextLong());
     private static final int PUTS = 600;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final History history = new History();
     private final Random random = new Random(SEED);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
@@ -58,7 +58,7 @@ class StoppedCopyIT {
     }
 
     private NodeSpec spec(ServerProgram program, String data, String backend) {
-        NodeSpec spec = NodeSpec.of(program, folder.resolve(data));
+        NodeSpec spec = NodeSpec.of(program, directory.resolve(data));
         return program.isQuoin() ? spec.flag("--backend", backend) : spec;
     }
 
@@ -70,19 +70,19 @@ class StoppedCopyIT {
         CountDownLatch reached = new CountDownLatch(stopAfter);
         Putter putter = new Putter(client, history, "r" + round, new Random(random.nextLong()));
         Thread load = Thread.ofPlatform().name("load").start(() -> put(putter, reached));
-        assertThat(reached.await(PATIENCE.toSeconds(), TimeUnit.SECONDS))
-                .as(stopAfter + " answers\n" + node.lastWords())
+        assertThat(reached.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                .as(stopAfter + " answers\n" + node.logTail())
                 .isTrue();
         History before;
         try (var _ = StoppedProcess.of(node)) {
-            Path copy = folder.resolve("copy" + round);
+            Path copy = directory.resolve("copy" + round);
             new Command(List.of("cp", "-a", node.spec().dataDir().toString(), copy.toString()))
-                    .run("", PATIENCE)
+                    .run("", TIMEOUT)
                     .expectSuccess();
             assertThat(Files.isDirectory(copy.resolve("member"))).isTrue();
             before = history.soFar();
         }
-        load.join(PATIENCE);
+        load.join(TIMEOUT);
         assertThat(load.isAlive()).as("load is still running after the timeout").isFalse();
         return before;
     }

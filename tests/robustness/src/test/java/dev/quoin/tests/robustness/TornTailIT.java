@@ -25,7 +25,7 @@ class TornTailIT {
     private static final long SEED = Long.getLong("quoin.torn.seed", new Random().nextLong());
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final History history = new History();
 
@@ -33,7 +33,7 @@ class TornTailIT {
     void repairsAndLogsTornTail() throws InterruptedException, IOException {
         System.out.println("rounds of torn tails: " + ROUNDS + ", -Dquoin.torn.seed=" + SEED);
         Random random = new Random(SEED);
-        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"));
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"));
         for (int round = 1; round <= ROUNDS; round++) {
             tearOnce(spec, "t" + round, random);
         }
@@ -51,7 +51,7 @@ class TornTailIT {
             new Putter(client, history, round, random).put(50, count -> {});
             before = TornTail.of(spec);
             // Ignore the acknowledgments of these puts, so that the history allows them to be lost.
-            new Putter(client, history.deaf(), round + "-lost", random).put(20, count -> {});
+            new Putter(client, history.ignoringAcknowledgments(), round + "-lost", random).put(20, count -> {});
             node.kill();
             after = TornTail.of(spec);
         }
@@ -59,7 +59,7 @@ class TornTailIT {
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
             String line = TornTail.repairs(node)
-                    .orElseThrow(() -> new AssertionError("the repair of the torn tail was not logged\n" + node.lastWords()));
+                    .orElseThrow(() -> new AssertionError("the repair of the torn tail was not logged\n" + node.logTail()));
             System.out.println(round + ": lost " + lost + " bytes; " + line);
             if (spec.program().isQuoin()) {
                 assertThat(line).contains(after.segment().getFileName().toString());

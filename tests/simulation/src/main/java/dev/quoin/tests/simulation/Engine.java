@@ -32,13 +32,13 @@ enum Engine {
     /** The shared-log engine, on an external log that has occasional outages. */
     SHARED_LOG("shared-log") {
         // Each thread simulates one cluster at a time.
-        private static final ThreadLocal<LogOf> LAST = new ThreadLocal<>();
+        private static final ThreadLocal<ClusterLog> LAST = new ThreadLocal<>();
 
         @Override
         ConsensusProvider within(Simulation simulation) {
-            LogOf known = LAST.get();
+            ClusterLog known = LAST.get();
             if (known == null || known.simulation != simulation) {
-                known = new LogOf(simulation, SimulatedLog.apart(simulation, OUTAGES));
+                known = new ClusterLog(simulation, SimulatedLog.apart(simulation, OUTAGES));
                 LAST.set(known);
             }
             return known.log.under(new SharedLogEngineProvider());
@@ -60,12 +60,12 @@ enum Engine {
     private static final Duration OUTAGES = Duration.ofSeconds(12);
 
     /** The log that the members of a cluster share. */
-    private record LogOf(Simulation simulation, SimulatedLog log) {}
+    private record ClusterLog(Simulation simulation, SimulatedLog log) {}
 
-    private final String word;
+    private final String flagValue;
 
-    Engine(String word) {
-        this.word = word;
+    Engine(String flagValue) {
+        this.flagValue = flagValue;
     }
 
     /** Returns the engine for the members of one cluster. */
@@ -75,7 +75,7 @@ enum Engine {
 
     /** Returns the command-line flag that selects this engine, or an empty string for the default. */
     String flag() {
-        return this == RAFT ? "" : " --consensus " + word;
+        return this == RAFT ? "" : " --consensus " + flagValue;
     }
 
     /** Parses an engine name. */
@@ -83,7 +83,7 @@ enum Engine {
         @Override
         public Engine convert(String value) {
             for (Engine engine : values()) {
-                if (engine.word.equals(value)) {
+                if (engine.flagValue.equals(value)) {
                     return engine;
                 }
             }

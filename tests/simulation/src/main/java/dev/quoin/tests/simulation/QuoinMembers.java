@@ -7,7 +7,7 @@ import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.Table;
-import dev.quoin.core.cluster.FoundingMembers;
+import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.corruption.CorruptionOptions;
@@ -47,7 +47,7 @@ public final class QuoinMembers implements MemberFactory {
      * The tables that differ between members, because each member compacts its store and records the progress at its
      * own pace.
      */
-    private static final Set<String> OWN_PACE = Set.of("history", "log", "meta");
+    private static final Set<String> MEMBER_LOCAL_TABLES = Set.of("history", "log", "meta");
 
     private final Engine engine;
 
@@ -65,16 +65,16 @@ public final class QuoinMembers implements MemberFactory {
         return founding(founders).identity(name);
     }
 
-    private static FoundingMembers founding(List<KnownPeer> founders) {
+    private static InitialMembers founding(List<KnownPeer> founders) {
         Map<String, List<String>> urls = new TreeMap<>();
         founders.forEach(peer -> urls.put(peer.name(), List.of(peer.url().toString())));
-        return new FoundingMembers(urls, TOKEN);
+        return new InitialMembers(urls, TOKEN);
     }
 
     @Override
     public List<Table> replicatedTables() {
         return Node.tables().stream()
-                .filter(table -> !OWN_PACE.contains(table.name()))
+                .filter(table -> !MEMBER_LOCAL_TABLES.contains(table.name()))
                 .toList();
     }
 

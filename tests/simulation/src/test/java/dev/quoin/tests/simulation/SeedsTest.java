@@ -24,9 +24,9 @@ class SeedsTest {
     @Test
     void seedsFindNothing() {
         int exit = run("--seeds", "" + SEEDS, "--first-seed", "" + FIRST_SEED);
-        String said = bytes.toString(StandardCharsets.UTF_8);
-        System.out.print("simulator: " + said);
-        assertThat(said).endsWith("seeds " + SEEDS + ", violations 0\n");
+        String output = bytes.toString(StandardCharsets.UTF_8);
+        System.out.print("simulator: " + output);
+        assertThat(output).endsWith("seeds " + SEEDS + ", violations 0\n");
         assertThat(exit).isZero();
     }
 

@@ -17,7 +17,7 @@ public interface KeyFetcher {
     String text() throws KeysException;
 
     /** Returns the path or URL, for error messages. */
-    String place();
+    String location();
 
     /**
      * Returns a fetcher for a path or URL.
@@ -25,24 +25,24 @@ public interface KeyFetcher {
      * @throws KeysException if the location is malformed, or is a non-loopback HTTP URL, whose responses could be
      *     forged
      */
-    static KeyFetcher of(String place) throws KeysException {
-        String lower = place.toLowerCase(Locale.ROOT);
+    static KeyFetcher of(String location) throws KeysException {
+        String lower = location.toLowerCase(Locale.ROOT);
         if (!lower.startsWith("http://") && !lower.startsWith("https://")) {
             try {
-                return new KeyFile(Path.of(place));
+                return new KeyFile(Path.of(location));
             } catch (InvalidPathException e) {
-                throw new KeysException(place, "not a path: " + e.getReason());
+                throw new KeysException(location, "not a path: " + e.getReason());
             }
         }
         URI url;
         try {
-            url = URI.create(place);
+            url = URI.create(location);
         } catch (IllegalArgumentException e) {
-            throw new KeysException(place, "not a URL: " + e.getMessage());
+            throw new KeysException(location, "not a URL: " + e.getMessage());
         }
         boolean local = List.of("127.0.0.1", "localhost", "[::1]").contains(String.valueOf(url.getHost()));
         if (lower.startsWith("http://") && !local) {
-            throw new KeysException(place, "must be https, because forged keys would allow impersonating any user");
+            throw new KeysException(location, "must be https, because forged keys would allow impersonating any user");
         }
         return new KeyUrl(url);
     }
@@ -56,11 +56,11 @@ public interface KeyFetcher {
         try {
             JWKSet keys = JWKSet.parse(text()).toPublicJWKSet();
             if (keys.isEmpty()) {
-                throw new KeysException(place(), "holds no public key");
+                throw new KeysException(location(), "holds no public key");
             }
             return keys;
         } catch (ParseException | IllegalArgumentException e) {
-            throw new KeysException(place(), "not a JSON Web Key Set: " + e.getMessage());
+            throw new KeysException(location(), "not a JSON Web Key Set: " + e.getMessage());
         }
     }
 }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 /** A key set in a file. */
 record KeyFile(Path path) implements KeyFetcher {
     @Override
-    public String place() {
+    public String location() {
         return path.toString();
     }
 
@@ -20,15 +20,15 @@ record KeyFile(Path path) implements KeyFetcher {
         try (InputStream in = Files.newInputStream(path)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new KeysException(place(), "larger than 1 MiB");
+                throw new KeysException(location(), "larger than 1 MiB");
             }
             return new String(bytes, StandardCharsets.UTF_8);
         } catch (NoSuchFileException e) {
-            throw new KeysException(place(), "no such file or directory");
+            throw new KeysException(location(), "no such file or directory");
         } catch (AccessDeniedException e) {
-            throw new KeysException(place(), "permission denied");
+            throw new KeysException(location(), "permission denied");
         } catch (IOException e) {
-            throw new KeysException(place(), Files.isDirectory(path) ? "is a directory" : "cannot be read: " + e);
+            throw new KeysException(location(), Files.isDirectory(path) ? "is a directory" : "cannot be read: " + e);
         }
     }
 }

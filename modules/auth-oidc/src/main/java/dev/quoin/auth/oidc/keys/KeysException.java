@@ -4,8 +4,8 @@ package dev.quoin.auth.oidc.keys;
 public final class KeysException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    public KeysException(String place, String what) {
-        super(place + ": " + what.replaceAll("\\s*\\R\\s*", "; "));
+    public KeysException(String location, String what) {
+        super(location + ": " + what.replaceAll("\\s*\\R\\s*", "; "));
     }
 
     @Override

@@ -17,13 +17,13 @@ public final class PublicKeys implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PublicKeys.class);
 
     /** Minimum interval for refreshes on demand, so that forged tokens cannot make the member flood the issuer. */
-    private static final long LEAST_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long MIN_REFRESH_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final Host host;
     private final KeyFetcher fetcher;
     private final long intervalNanos;
     private final Agent agent;
-    private final AtomicLong lastAsked;
+    private final AtomicLong lastRefresh;
     private volatile Version current;
     private @Nullable String fault;
 
@@ -44,7 +44,7 @@ public final class PublicKeys implements AutoCloseable {
         this.fetcher = fetcher;
         intervalNanos = interval.toNanos();
         current = new Version(fetcher.fetch(), 1);
-        lastAsked = new AtomicLong(host.clock().nanoTime());
+        lastRefresh = new AtomicLong(host.clock().nanoTime());
         agent = host.startAgent("oidc-keys", 1, () -> {});
         agent.schedule(intervalNanos, this::again);
     }
@@ -59,15 +59,15 @@ public final class PublicKeys implements AutoCloseable {
      */
     public void missed() {
         long now = host.clock().nanoTime();
-        long before = lastAsked.get();
-        if (now - before >= LEAST_NANOS && lastAsked.compareAndSet(before, now)) {
+        long before = lastRefresh.get();
+        if (now - before >= MIN_REFRESH_NANOS && lastRefresh.compareAndSet(before, now)) {
             // If the inbox is full, a refresh is already pending.
             agent.offer(this::read);
         }
     }
 
     private void again() {
-        lastAsked.set(host.clock().nanoTime());
+        lastRefresh.set(host.clock().nanoTime());
         read();
         agent.schedule(intervalNanos, this::again);
     }
@@ -79,7 +79,7 @@ public final class PublicKeys implements AutoCloseable {
                 current = new Version(found, current.number() + 1);
                 LOG.atInfo()
                         .addKeyValue("keys", found.size())
-                        .addKeyValue("from", fetcher.place())
+                        .addKeyValue("from", fetcher.location())
                         .log("loaded new keys of the OpenID issuer");
             }
             fault = null;

@@ -10,27 +10,27 @@ import org.jspecify.annotations.Nullable;
  * allocate. Thread-safe.
  */
 final class RecentTokens {
-    private static final int PLACES = 1 << 12;
+    private static final int SLOTS = 1 << 12;
 
-    private final AtomicReferenceArray<@Nullable Entry> places = new AtomicReferenceArray<>(PLACES);
+    private final AtomicReferenceArray<@Nullable Entry> slots = new AtomicReferenceArray<>(SLOTS);
 
     private record Entry(String token, Identity identity, long keys, long untilMillis) {}
 
     /** Returns the token's identity, or null if it is not cached, has expired or was verified with another key set. */
     @Nullable
     Identity find(String token, long keys, long now) {
-        Entry entry = places.get(place(token));
+        Entry entry = slots.get(slot(token));
         return entry != null && entry.keys == keys && now < entry.untilMillis && entry.token.equals(token)
                 ? entry.identity
                 : null;
     }
 
     void keep(String token, Identity identity, long keys, long untilMillis) {
-        places.set(place(token), new Entry(token, identity, keys, untilMillis));
+        slots.set(slot(token), new Entry(token, identity, keys, untilMillis));
     }
 
-    private static int place(String token) {
+    private static int slot(String token) {
         int hash = token.hashCode();
-        return (hash ^ (hash >>> 16)) & (PLACES - 1);
+        return (hash ^ (hash >>> 16)) & (SLOTS - 1);
     }
 }

@@ -66,7 +66,7 @@ public final class TokenVerifier {
         try {
             SignedJWT parsed = SignedJWT.parse(token);
             return isSigned(parsed, version)
-                    ? believed(token, parsed.getJWTClaimsSet(), version, now)
+                    ? checkClaims(token, parsed.getJWTClaimsSet(), version, now)
                     : Identity.anonymous();
         } catch (ParseException | JOSEException | RuntimeException e) {
             // The token is untrusted input, so any failure means that it is invalid.
@@ -91,7 +91,7 @@ public final class TokenVerifier {
         return false;
     }
 
-    private Identity believed(String token, JWTClaimsSet claims, PublicKeys.Version version, long now)
+    private Identity checkClaims(String token, JWTClaimsSet claims, PublicKeys.Version version, long now)
             throws ParseException {
         Date until = claims.getExpirationTime();
         Date from = claims.getNotBeforeTime();

@@ -58,22 +58,22 @@ public final class Authorities extends X509ExtendedTrustManager {
 
     /** A check to run on a trust manager. */
     @FunctionalInterface
-    private interface Question {
-        void ask(X509ExtendedTrustManager judge) throws CertificateException;
+    private interface TrustCheck {
+        void runOn(X509ExtendedTrustManager judge) throws CertificateException;
     }
 
     private void judge(
-            @Nullable X509ExtendedTrustManager strict, Purpose purpose, X509Certificate[] chain, Question question)
+            @Nullable X509ExtendedTrustManager strict, Purpose purpose, X509Certificate[] chain, TrustCheck trustCheck)
             throws CertificateException {
         if (strict != null) {
             try {
-                question.ask(strict);
+                trustCheck.runOn(strict);
                 return;
             } catch (CertificateException e) {
                 // The lenient check below reports the reason, unless the reason is the key usage.
             }
         }
-        question.ask(lenient);
+        trustCheck.runOn(lenient);
         X509Certificate culprit = Arrays.stream(chain)
                 .filter(certificate -> !purpose.isAllowedBy(certificate))
                 .findFirst()

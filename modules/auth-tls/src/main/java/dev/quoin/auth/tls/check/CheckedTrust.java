@@ -46,18 +46,18 @@ public final class CheckedTrust extends X509ExtendedTrustManager {
         judge(chain, () -> authorities.checkServerTrusted(chain, type, engine));
     }
 
-    private void judge(X509Certificate[] chain, Verdict authority) throws CertificateException {
+    private void judge(X509Certificate[] chain, ChainValidation authority) throws CertificateException {
         try {
             authority.speak();
         } catch (CertificateException e) {
-            throw GoWords.of(e, chain);
+            throw GoErrorMessages.of(e, chain);
         }
         rules.check(chain);
     }
 
     /** A chain validation, which throws if the chain is not trusted. */
     @FunctionalInterface
-    private interface Verdict {
+    private interface ChainValidation {
         void speak() throws CertificateException;
     }
 

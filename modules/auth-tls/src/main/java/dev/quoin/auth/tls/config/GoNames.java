@@ -53,12 +53,12 @@ public final class GoNames {
      * @throws ConfigException with etcd's error text if they are invalid
      */
     public static TlsRules rules(ConfigValues values) {
-        String least = values.text("tls-min-version");
-        String most = values.text("tls-max-version");
-        TlsVersion from = version("tls-min-version", least, TlsVersion.TLS_1_2);
-        TlsVersion to = version("tls-max-version", most, TlsVersion.TLS_1_3);
+        String min = values.text("tls-min-version");
+        String max = values.text("tls-max-version");
+        TlsVersion from = version("tls-min-version", min, TlsVersion.TLS_1_2);
+        TlsVersion to = version("tls-max-version", max, TlsVersion.TLS_1_3);
         if (from.compareTo(to) > 0) {
-            throw new ConfigException("min version (" + least + ") is greater than max version (" + most + ")");
+            throw new ConfigException("min version (" + min + ") is greater than max version (" + max + ")");
         }
         List<String> named = values.list("cipher-suites");
         if (from == TlsVersion.TLS_1_3 && !named.isEmpty()) {

@@ -108,7 +108,7 @@ public record Side(
      * Returns a configuration for a self-signed certificate, which neither requests client certificates nor verifies
      * servers.
      */
-    public Side withMade(NamedFile certificate, NamedFile key) {
+    public Side withSelfSigned(NamedFile certificate, NamedFile key) {
         Pair made = new Pair(certificate, key);
         NamedFile none = new NamedFile("", "");
         return new Side(made, made, none, none, false, List.of(), List.of(), false, true);

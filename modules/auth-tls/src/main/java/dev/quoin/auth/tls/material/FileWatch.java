@@ -19,15 +19,15 @@ public final class FileWatch implements AutoCloseable {
         this.sources = List.copyOf(sources);
         intervalNanos = interval.toNanos();
         agent = host.startAgent("tls-files", 1, () -> {});
-        agent.schedule(intervalNanos, this::look);
+        agent.schedule(intervalNanos, this::poll);
     }
 
-    private void look() {
+    private void poll() {
         boolean again = false;
         for (MaterialSource source : sources) {
-            again |= source.look();
+            again |= source.poll();
         }
-        agent.schedule(again ? Math.min(SETTLE_NANOS, intervalNanos) : intervalNanos, this::look);
+        agent.schedule(again ? Math.min(SETTLE_NANOS, intervalNanos) : intervalNanos, this::poll);
     }
 
     @Override

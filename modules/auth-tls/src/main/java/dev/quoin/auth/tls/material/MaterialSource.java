@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds and reloads the TLS material of one side. Any thread may call {@link #current}. Calls to {@link #look} must not
+ * Holds and reloads the TLS material of one side. Any thread may call {@link #current}. Calls to {@link #poll} must not
  * overlap.
  *
  * <p>The files are not replaced atomically. New material is therefore loaded only if two consecutive polls find the
@@ -30,7 +30,7 @@ public final class MaterialSource {
     private final TlsRules rules;
     private final Clock clock;
     private final Meters.Counter reloads;
-    private volatile Assembly current;
+    private volatile LoadedMaterial current;
     private volatile @Nullable String fault;
     private @Nullable FileSet seen;
 
@@ -45,7 +45,7 @@ public final class MaterialSource {
         this.side = side;
         this.rules = rules;
         clock = host.clock();
-        current = Assembly.of(side, rules, FileSet.read(side), now(), 1);
+        current = LoadedMaterial.of(side, rules, FileSet.read(side), now(), 1);
         warnOfTimes(current);
         Label listener = new Label("listener", name);
         Meters meters = host.meters();
@@ -68,7 +68,7 @@ public final class MaterialSource {
     }
 
     /** Polls the files. Returns true if they are changing and should be polled again soon. */
-    public boolean look() {
+    public boolean poll() {
         try {
             return compare(FileSet.read(side));
         } catch (BadFileException e) {
@@ -80,7 +80,7 @@ public final class MaterialSource {
 
     private boolean compare(FileSet found) throws BadFileException {
         boolean same = found.isSameAs(current.files());
-        if (same && timesStand()) {
+        if (same && validCasUnchanged()) {
             seen = null;
             settled();
             return false;
@@ -97,17 +97,17 @@ public final class MaterialSource {
      * Returns true if the set of valid CAs is unchanged since the material was built. Also returns true if no CA is
      * valid any more: the last one stays in use, and its clients will see the expiry.
      */
-    private boolean timesStand() {
-        List<X509Certificate> valid = Assembly.validAt(current.authorities(), now());
+    private boolean validCasUnchanged() {
+        List<X509Certificate> valid = LoadedMaterial.validAt(current.authorities(), now());
         return valid.isEmpty() || valid.equals(current.valid());
     }
 
     private void take(FileSet found, boolean sameFiles) throws BadFileException {
-        Assembly fresh =
-                Assembly.of(side, rules, found, now(), current.material().version() + 1);
+        LoadedMaterial fresh =
+                LoadedMaterial.of(side, rules, found, now(), current.material().version() + 1);
         X509Certificate own = fresh.material().own().chain().getFirst();
-        if (!sameFiles && !Assembly.isValid(own, now())) {
-            throw new BadFileException(side.own().certificate(), Assembly.outOfTime(own));
+        if (!sameFiles && !LoadedMaterial.isValid(own, now())) {
+            throw new BadFileException(side.own().certificate(), LoadedMaterial.expiryMessage(own));
         }
         current = fresh;
         fault = null;
@@ -139,12 +139,12 @@ public final class MaterialSource {
         }
     }
 
-    private void warnOfTimes(Assembly first) {
+    private void warnOfTimes(LoadedMaterial first) {
         X509Certificate own = first.material().own().chain().getFirst();
-        if (!Assembly.isValid(own, now())) {
+        if (!LoadedMaterial.isValid(own, now())) {
             LOG.atWarn()
                     .addKeyValue("cert-file", side.own().certificate().path())
-                    .addKeyValue("error", Assembly.outOfTime(own))
+                    .addKeyValue("error", LoadedMaterial.expiryMessage(own))
                     .log("certificate has expired or is not valid yet; clients that verify it will not connect");
         }
         if (first.valid().size() < first.authorities().size()) {

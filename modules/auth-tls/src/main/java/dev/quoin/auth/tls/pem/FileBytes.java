@@ -33,8 +33,8 @@ public final class FileBytes {
         } catch (AccessDeniedException e) {
             throw new BadFileException(file, "permission denied");
         } catch (IOException e) {
-            boolean folder = Files.isDirectory(Path.of(file.path()));
-            throw new BadFileException(file, folder ? "is a directory" : "cannot be read: " + e.getMessage());
+            boolean directory = Files.isDirectory(Path.of(file.path()));
+            throw new BadFileException(file, directory ? "is a directory" : "cannot be read: " + e.getMessage());
         } catch (InvalidPathException e) {
             throw new BadFileException(file, "not a path: " + e.getReason());
         }

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** The key types that Go clients support. */
 public final class KeyKinds {
-    private static final int LEAST_RSA_BITS = 1024;
+    private static final int MIN_RSA_BITS = 1024;
     private static final List<String> CURVES = List.of("secp256r1", "secp384r1", "secp521r1");
 
     private KeyKinds() {}
@@ -37,7 +37,7 @@ public final class KeyKinds {
     private static boolean isServable(PublicKey key) {
         return switch (key) {
             case RSAPublicKey rsa ->
-                rsa.getAlgorithm().equals("RSA") && rsa.getModulus().bitLength() >= LEAST_RSA_BITS;
+                rsa.getAlgorithm().equals("RSA") && rsa.getModulus().bitLength() >= MIN_RSA_BITS;
             case ECPublicKey curve -> CURVES.stream().anyMatch(name -> isOn(name, curve.getParams()));
             case EdECPublicKey edwards -> edwards.getParams().getName().equals("Ed25519");
             default -> false;

@@ -39,7 +39,7 @@ final class CertificateMaker {
     private static final Duration YEAR = Duration.ofDays(365);
 
     /** Backdates the certificate to tolerate clock skew. */
-    private static final Duration EARLIER = Duration.ofMinutes(5);
+    private static final Duration BACKDATE = Duration.ofMinutes(5);
 
     private static final int SERIAL_BITS = 127;
 
@@ -78,7 +78,7 @@ final class CertificateMaker {
         X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
                         name,
                         new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(SERIAL_BITS - 1),
-                        Date.from(now.minus(EARLIER)),
+                        Date.from(now.minus(BACKDATE)),
                         Date.from(notAfter),
                         name,
                         pair.getPublic())

@@ -22,16 +22,16 @@ public final class SelfSigned {
     private static final Logger LOG = LoggerFactory.getLogger(SelfSigned.class);
 
     private final String flag;
-    private final Path folder;
+    private final Path directory;
 
     /**
      * Creates a manager for the certificate in the given directory.
      *
      * @param flag the flag that enabled auto TLS, for error messages
      */
-    public SelfSigned(String flag, Path folder) {
+    public SelfSigned(String flag, Path directory) {
         this.flag = flag;
-        this.folder = folder;
+        this.directory = directory;
     }
 
     /**
@@ -43,13 +43,13 @@ public final class SelfSigned {
      */
     public Side of(Side side, List<URI> urls, long years, Instant now) throws BadFileException {
         NamedFile certificate =
-                new NamedFile(flag, folder.resolve("cert.pem").toAbsolutePath().toString());
+                new NamedFile(flag, directory.resolve("cert.pem").toAbsolutePath().toString());
         NamedFile key =
-                new NamedFile(flag, folder.resolve("key.pem").toAbsolutePath().toString());
+                new NamedFile(flag, directory.resolve("key.pem").toAbsolutePath().toString());
         if (!isUsable(certificate, key, now)) {
             make(certificate, key, urls, years, now);
         }
-        return side.withMade(certificate, key);
+        return side.withSelfSigned(certificate, key);
     }
 
     private static boolean isUsable(NamedFile certificate, NamedFile key, Instant now) throws BadFileException {
@@ -77,7 +77,7 @@ public final class SelfSigned {
                 .addKeyValue("certificate-validity-bound-not-after", maker.notAfter())
                 .log("automatically generate certificates");
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             // Write the key first, so that a certificate never exists without its key.
             SecretFile.write(Path.of(key.path()), maker.key());
             SecretFile.write(Path.of(certificate.path()), maker.certificate());

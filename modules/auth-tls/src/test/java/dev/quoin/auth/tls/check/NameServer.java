@@ -21,7 +21,7 @@ final class NameServer implements AutoCloseable {
 
     private final DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
     private final List<String> names;
-    private volatile String asked = "";
+    private volatile String lastQueriedName = "";
 
     NameServer(String... names) throws IOException {
         this.names = List.of(names);
@@ -34,8 +34,8 @@ final class NameServer implements AutoCloseable {
     }
 
     /** Returns the name in the latest query. */
-    String asked() {
-        return asked;
+    String lastQueriedName() {
+        return lastQueriedName;
     }
 
     private void serve() {
@@ -58,7 +58,7 @@ final class NameServer implements AutoCloseable {
         for (; question[at] != 0; at += question[at] + 1) {
             name.append(new String(question, at + 1, question[at], US_ASCII)).append('.');
         }
-        asked = name.toString();
+        lastQueriedName = name.toString();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         out.write(question, 0, 2);

@@ -15,17 +15,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the check of remote addresses against the hosts in a certificate. */
 final class OriginsTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Authority authority = Authority.named("ca");
     private final SimHost host = SimHost.alone(1);
-    private final Origins origins = new Origins(host);
+    private final RemoteAddressCheck origins = new RemoteAddressCheck(host);
 
     private Optional<String> asked(String... hosts) {
         return asked(origins, hosts);
     }
 
-    private Optional<String> asked(Origins of, String... hosts) {
+    private Optional<String> asked(RemoteAddressCheck of, String... hosts) {
         CompletableFuture<Optional<String>> answer = of.check(
                         authority.certificate("m").hosts(hosts).issue().certificate(),
                         InetAddress.ofLiteral("127.0.0.1"))
@@ -58,10 +58,10 @@ final class OriginsTest {
     @Test
     void acceptsAnyReverseDnsName() throws Exception {
         try (NameServer names = new NameServer("one.other.test", "m1.Cluster.test", "three.test")) {
-            Origins asking = new Origins(host, new AddressNames(folder.resolve("none"), names.url()));
+            RemoteAddressCheck asking = new RemoteAddressCheck(host, new AddressNames(directory.resolve("none"), names.url()));
             assertThat(asked(asking, "*.cluster.test")).isEmpty();
             assertThat(asked(asking, "three.test")).isEmpty();
-            assertThat(names.asked()).isEqualTo("1.0.0.127.in-addr.arpa.");
+            assertThat(names.lastQueriedName()).isEqualTo("1.0.0.127.in-addr.arpa.");
             assertThat(asked(asking, "*.else.test"))
                     .contains("tls: \"127.0.0.1\" does not match any of DNSNames [\"*.else.test\"]");
         }
@@ -72,8 +72,8 @@ final class OriginsTest {
     @Test
     void acceptsAnyNameFromHostsFile() throws Exception {
         Path hosts = Files.writeString(
-                folder.resolve("hosts"), "::1 six.test\n127.0.0.1 other.test m1.cluster.test # m2.else.test\n");
-        Origins asking = new Origins(host, new AddressNames(hosts, "dns://127.0.0.1:1"));
+                directory.resolve("hosts"), "::1 six.test\n127.0.0.1 other.test m1.cluster.test # m2.else.test\n");
+        RemoteAddressCheck asking = new RemoteAddressCheck(host, new AddressNames(hosts, "dns://127.0.0.1:1"));
         assertThat(asked(asking, "*.cluster.test")).isEmpty();
         assertThat(asked(asking, "*.else.test")).isPresent();
     }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** Tests reloading of files that are changed the way operators and Kubernetes change them. */
 final class MaterialSourceTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final SimHost host = SimHost.alone(1);
     private final Authority authority = Authority.named("ca");
@@ -57,7 +57,7 @@ final class MaterialSourceTest {
                 "key-file", files.resolve("tls.key").toString(),
                 "trusted-ca-file", files.resolve("ca.crt").toString());
         opened = provider.open(
-                provider.configSpec().read(configuration), new AuthContext(host, folder, List.of(), List.of()));
+                provider.configSpec().read(configuration), new AuthContext(host, directory, List.of(), List.of()));
     }
 
     private void write(Path files, IssuedCertificate issued, String authorities) throws IOException {
@@ -75,15 +75,15 @@ final class MaterialSourceTest {
     void reloadsKubernetesSecretAfterSymlinkSwap() throws IOException {
         IssuedCertificate first = authority.certificate("a").issue();
         IssuedCertificate second = authority.certificate("b").issue();
-        write(folder.resolve("..v1"), first, authority.pem());
-        write(folder.resolve("..v2"), second, authority.pem());
-        Path data = Files.createSymbolicLink(folder.resolve("..data"), Path.of("..v1"));
+        write(directory.resolve("..v1"), first, authority.pem());
+        write(directory.resolve("..v2"), second, authority.pem());
+        Path data = Files.createSymbolicLink(directory.resolve("..data"), Path.of("..v1"));
         for (String name : List.of("tls.crt", "tls.key", "ca.crt")) {
-            Files.createSymbolicLink(folder.resolve(name), Path.of("..data", name));
+            Files.createSymbolicLink(directory.resolve(name), Path.of("..data", name));
         }
-        open(folder);
+        open(directory);
         assertThat(shown()).isEqualTo(first);
-        Path fresh = Files.createSymbolicLink(folder.resolve("..data_tmp"), Path.of("..v2"));
+        Path fresh = Files.createSymbolicLink(directory.resolve("..data_tmp"), Path.of("..v2"));
         Files.move(fresh, data, StandardCopyOption.ATOMIC_MOVE);
         host.simulation().runFor(Duration.ofSeconds(2));
         assertThat(shown()).isEqualTo(second);
@@ -92,15 +92,15 @@ final class MaterialSourceTest {
     @Test
     void logsReloadFailureAndRecoveryOnce() throws IOException {
         IssuedCertificate first = authority.certificate("a").issue();
-        write(folder, first, authority.pem());
-        open(folder);
-        authority.certificate("late").expired().issue().write(folder, "tls");
+        write(directory, first, authority.pem());
+        open(directory);
+        authority.certificate("late").expired().issue().write(directory, "tls");
         host.simulation().runFor(Duration.ofMinutes(10));
         assertThat(shown()).isEqualTo(first);
         assertThat(lines.list)
                 .extracting(ILoggingEvent::getMessage)
                 .containsExactly("cannot load changed TLS files; the previous certificates stay in use");
-        write(folder, first, authority.pem());
+        write(directory, first, authority.pem());
         host.simulation().runFor(Duration.ofMinutes(10));
         assertThat(lines.list).hasSize(2);
         assertThat(opened.tls(Listener.CLIENT).orElseThrow().version()).isEqualTo(1);
@@ -110,10 +110,10 @@ final class MaterialSourceTest {
     void reevaluatesCaValidityWithoutFileChange() throws Exception {
         Authority later = Authority.named("later");
         write(
-                folder,
+                directory,
                 authority.certificate("a").issue(),
                 authority.pem() + later.pem() + Authority.expired("old").pem());
-        open(folder);
+        open(directory);
         assertThat(opened.tls(Listener.CLIENT).orElseThrow().clients().getAcceptedIssuers())
                 .containsExactlyInAnyOrder(authority.certificate(), later.certificate());
         host.skewWallClock(Duration.ofDays(-2).toMillis());

@@ -2,7 +2,7 @@ package dev.quoin.backend.lmdb.lib;
 
 import dev.quoin.backend.lmdb.page.DataFile;
 import dev.quoin.backend.lmdb.page.FileMap;
-import dev.quoin.backend.lmdb.page.NoAddressesException;
+import dev.quoin.backend.lmdb.page.AddressSpaceException;
 import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -46,7 +46,7 @@ public final class Environment implements AutoCloseable {
                 MemorySegment path = scratch.allocateFrom(directory.toString());
                 int opened = lmdb.envOpen(handle, path, Lmdb.NO_TLS | Lmdb.NO_READ_AHEAD, FILE_MODE);
                 if (opened == LmdbErrors.ENOMEM) {
-                    throw new NoAddressesException(file, lmdb.message(opened));
+                    throw new AddressSpaceException(file, lmdb.message(opened));
                 }
                 check(lmdb, file, opened);
                 return new Environment(lmdb, file, handle, maxSize);

@@ -43,8 +43,8 @@ public final class NativeLibrary {
 
     private static Optional<Path> laidOut() {
         return Arrays.stream(System.getProperty("java.library.path", "").split(File.pathSeparator))
-                .filter(folder -> !folder.isEmpty())
-                .map(folder -> Path.of(folder, fileName()))
+                .filter(directory -> !directory.isEmpty())
+                .map(directory -> Path.of(directory, fileName()))
                 .filter(Files::isReadable)
                 .findFirst();
     }

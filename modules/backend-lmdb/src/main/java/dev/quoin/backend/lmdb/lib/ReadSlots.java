@@ -15,22 +15,22 @@ public final class ReadSlots implements AutoCloseable {
     public static final int KEPT = 4;
 
     private final Environment environment;
-    private final int most;
+    private final int max;
     private final Deque<Slot> idle = new ArrayDeque<>();
     private int taken;
 
     /** A read transaction that is active for as long as its view is open. */
     public record Slot(MemorySegment txn) {}
 
-    /** Creates a pool of {@code most} reader slots. The environment must allow {@link #KEPT} more. */
-    public ReadSlots(Environment environment, int most) {
+    /** Creates a pool of {@code max} reader slots. The environment must allow {@link #KEPT} more. */
+    public ReadSlots(Environment environment, int max) {
         this.environment = environment;
-        this.most = most;
+        this.max = max;
     }
 
     /** Takes a slot for a reader. Throws if only the writer's reserved slots are left. */
     public synchronized Slot take() {
-        if (taken >= most) {
+        if (taken >= max) {
             throw LmdbErrors.tooManyViews(environment.file());
         }
         return takeForWriter();

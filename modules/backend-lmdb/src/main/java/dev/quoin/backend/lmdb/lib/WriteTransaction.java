@@ -7,7 +7,7 @@ import java.lang.foreign.ValueLayout;
 /** An LMDB write transaction. Confined to the thread that created it. */
 public final class WriteTransaction implements AutoCloseable {
     private static final long VALUE_AT = 16;
-    private static final int KEY_ROOM = 512;
+    private static final int KEY_CAPACITY = 512;
 
     private final Environment environment;
     private final Lmdb lmdb;
@@ -17,7 +17,7 @@ public final class WriteTransaction implements AutoCloseable {
     private final MemorySegment keyDescriptor = arena.allocate(32, 8);
 
     private final MemorySegment valueDescriptor = keyDescriptor.asSlice(VALUE_AT);
-    private final MemorySegment key = arena.allocate(KEY_ROOM);
+    private final MemorySegment key = arena.allocate(KEY_CAPACITY);
     private boolean ended;
 
     WriteTransaction(Environment environment) {
@@ -42,8 +42,8 @@ public final class WriteTransaction implements AutoCloseable {
         valueDescriptor.set(ValueLayout.JAVA_LONG, 0, value.length);
         // MDB_RESERVE returns the address of the value's space, which saves a copy.
         environment.check(lmdb.put(txn, database, keyDescriptor, valueDescriptor, Lmdb.RESERVE));
-        MemorySegment room = valueDescriptor.get(ValueLayout.ADDRESS, 8).reinterpret(value.length);
-        MemorySegment.copy(value, 0, room, ValueLayout.JAVA_BYTE, 0, value.length);
+        MemorySegment reserved = valueDescriptor.get(ValueLayout.ADDRESS, 8).reinterpret(value.length);
+        MemorySegment.copy(value, 0, reserved, ValueLayout.JAVA_BYTE, 0, value.length);
     }
 
     public void delete(int database, byte[] deleteKey) {

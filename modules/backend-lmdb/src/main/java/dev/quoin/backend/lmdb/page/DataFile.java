@@ -20,7 +20,7 @@ public record DataFile(Meta newest, @Nullable Meta before) {
     public static final String NAME = "data.mdb";
 
     /** Checks that the newest state is the one that the checksums describe, or its successor. */
-    public static DataFile check(Path directory, Sums sums) {
+    public static DataFile check(Path directory, PageChecksums sums) {
         Path file = directory.resolve(NAME);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             Meta even = readMeta(channel, 0);
@@ -47,7 +47,7 @@ public record DataFile(Meta newest, @Nullable Meta before) {
                     && (even == null || even.txnId() == 0)
                     && (odd == null || odd.txnId() == 0);
             if (!unused) {
-                throw StorageErrors.corrupt(directory.resolve(Sums.NAME), "missing or damaged");
+                throw StorageErrors.corrupt(directory.resolve(PageChecksums.NAME), "missing or damaged");
             }
         } catch (IOException e) {
             throw StorageErrors.of(file, e);
@@ -67,7 +67,7 @@ public record DataFile(Meta newest, @Nullable Meta before) {
     /**
      * Matches the meta pages to the stamp. The newest is one transaction ahead if the process crashed before stamping.
      */
-    private static DataFile choose(Path file, Sums sums, Meta newest, Meta older) {
+    private static DataFile choose(Path file, PageChecksums sums, Meta newest, Meta older) {
         if (newest.pageSize() != Pages.SIZE) {
             throw StorageErrors.corrupt(file, "page size is " + newest.pageSize() + " bytes, expected " + Pages.SIZE);
         }

@@ -62,11 +62,11 @@ public final class FileMap {
         try {
             long address = (long) MMAP.invokeExact(0L, bytes, PROT_READ, MAP_SHARED, descriptor, 0L);
             if (address == MAP_FAILED) {
-                throw new NoAddressesException(file, "not enough address space to map " + bytes + " bytes");
+                throw new AddressSpaceException(file, "not enough address space to map " + bytes + " bytes");
             }
             return MemorySegment.ofAddress(address)
                     .reinterpret(bytes, Arena.ofAuto(), map -> unmap(map.address(), bytes));
-        } catch (NoAddressesException e) {
+        } catch (AddressSpaceException e) {
             throw e;
         } catch (Throwable e) {
             throw new AssertionError("unexpected exception from mmap", e);

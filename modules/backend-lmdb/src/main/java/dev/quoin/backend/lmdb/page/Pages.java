@@ -28,7 +28,7 @@ public final class Pages {
     private static final java.lang.invoke.VarHandle ARRAY_LONG =
             java.lang.invoke.MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    private static final long LEAST_STEP = 256 << 10;
+    private static final long MIN_GROWTH = 256 << 10;
     private static final int BRANCH = 1;
     private static final int OVERFLOW = 4;
     private static final int FLAGS_AT = 10;
@@ -38,7 +38,7 @@ public final class Pages {
     private static final int SUB_TREE = 2;
 
     private final Path file;
-    private final Sums sums;
+    private final PageChecksums sums;
     private final MemorySegment map;
     private long length;
     /**
@@ -49,7 +49,7 @@ public final class Pages {
 
     private long[] checked = new long[64];
 
-    public Pages(Path file, MemorySegment map, Sums sums) {
+    public Pages(Path file, MemorySegment map, PageChecksums sums) {
         this.file = file;
         this.map = map;
         this.sums = sums;
@@ -73,7 +73,7 @@ public final class Pages {
      * beyond the end of a file cannot be read.
      */
     private void lengthen(long needed) {
-        long step = Math.max(LEAST_STEP, Long.highestOneBit(needed) / 8);
+        long step = Math.max(MIN_GROWTH, Long.highestOneBit(needed) / 8);
         try (RandomAccessFile data = new RandomAccessFile(file.toFile(), "rw")) {
             long longer = Math.max(data.length(), (needed + step - 1) / step * step);
             data.setLength(longer);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** A storage backend that buffers commits in a memtable above an engine. */
 public final class LayeredBackend implements StorageBackend {
     /** While the disk is full, the memtable may grow to this multiple of its limit. Beyond that, commits block. */
-    private static final int MOST_MEMTABLES = 4;
+    private static final int MAX_MEMTABLES = 4;
 
     private static final long TRY_AGAIN_NANOS = 200_000_000L;
 
@@ -26,7 +26,7 @@ public final class LayeredBackend implements StorageBackend {
     private final BaseStore base;
     private final int tables;
     private final long memtableLimit;
-    private final StoreLife life;
+    private final StoreLife lifecycle;
     private final Gate gate;
     private final Object syncing = new Object();
     /** Serializes commits and changes of the layers. */
@@ -52,8 +52,8 @@ public final class LayeredBackend implements StorageBackend {
         this.base = base;
         this.tables = tables;
         this.memtableLimit = memtableLimit;
-        this.life = new StoreLife(name, base.appliedIndex());
-        this.gate = life.gate();
+        this.lifecycle = new StoreLife(name, base.appliedIndex());
+        this.gate = lifecycle.gate();
         this.layers = new Layers(new Memtable(tables), null, 0);
     }
 
@@ -101,24 +101,24 @@ public final class LayeredBackend implements StorageBackend {
 
     @Override
     public WriteTxn begin() {
-        return life.begin(() -> openView(
+        return lifecycle.begin(() -> openView(
                 base::openWriterView,
                 (seen, at, view) -> new LayeredWriteTxn(this, gate, seen, at, view, new PendingWrites(tables))));
     }
 
     /** Called with the gate's monitor held. */
     void ended() {
-        life.writerEnded();
+        lifecycle.writerEnded();
     }
 
     void commit(PendingWrites writes, long index) {
         long start = System.nanoTime();
-        life.checkIndex(index);
+        lifecycle.checkIndex(index);
         checkSound();
         long bytes;
         synchronized (writing) {
             layers.active().add(writes, commit + 1);
-            life.applied(index);
+            lifecycle.applied(index);
             commit++;
             Memtable waiting = fullSince == 0 ? null : layers.frozen();
             bytes = layers.active().bytes() + (waiting == null ? 0 : waiting.bytes());
@@ -126,7 +126,7 @@ public final class LayeredBackend implements StorageBackend {
         if (bytes > memtableLimit) {
             relieve(bytes);
         }
-        life.commits().since(start);
+        lifecycle.commits().since(start);
     }
 
     /**
@@ -134,7 +134,7 @@ public final class LayeredBackend implements StorageBackend {
      * and compacted meanwhile needs no disk space.
      */
     private void relieve(long bytes) {
-        boolean tooLarge = bytes > MOST_MEMTABLES * memtableLimit;
+        boolean tooLarge = bytes > MAX_MEMTABLES * memtableLimit;
         while (tooLarge || fullSince == 0 || System.nanoTime() - fullSince > TRY_AGAIN_NANOS) {
             try {
                 flush();
@@ -161,17 +161,17 @@ public final class LayeredBackend implements StorageBackend {
 
     @Override
     public long appliedIndex() {
-        return life.appliedIndex();
+        return lifecycle.appliedIndex();
     }
 
     @Override
     public long durableIndex() {
-        return life.durableIndex();
+        return lifecycle.durableIndex();
     }
 
     @Override
     public long sync() {
-        return life.sync(this::flush);
+        return lifecycle.sync(this::flush);
     }
 
     private long flush() {
@@ -181,18 +181,18 @@ public final class LayeredBackend implements StorageBackend {
             synchronized (writing) {
                 Memtable waiting = layers.frozen();
                 if (waiting == null) {
-                    if (life.lastApplied() == life.lastDurable()
+                    if (lifecycle.lastApplied() == lifecycle.lastDurable()
                             && layers.active().bytes() == 0) {
-                        return life.lastApplied();
+                        return lifecycle.lastApplied();
                     }
                     layers = layers.freeze();
-                } else if (layers.active().bytes() > 0 || frozenIndex != life.lastApplied()) {
+                } else if (layers.active().bytes() > 0 || frozenIndex != lifecycle.lastApplied()) {
                     layers = layers.freezeAgain(waiting);
                 }
-                frozenIndex = life.lastApplied();
+                frozenIndex = lifecycle.lastApplied();
             }
             apply(Objects.requireNonNull(layers.frozen()), frozenIndex);
-            life.syncs().since(start);
+            lifecycle.syncs().since(start);
             return frozenIndex;
         }
     }
@@ -215,34 +215,34 @@ public final class LayeredBackend implements StorageBackend {
         synchronized (writing) {
             layers = layers.thaw();
         }
-        life.durable(index);
+        lifecycle.durable(index);
     }
 
     @Override
     public StorageStats stats() {
-        return life.during(() -> {
+        return lifecycle.during(() -> {
             long disk = base.diskBytes();
             long used = Math.min(disk, base.inUseBytes());
             return new StorageStats(
                     disk,
                     used,
                     disk - used,
-                    life.commits().count(),
-                    life.commits().nanos(),
-                    life.syncs().count(),
-                    life.syncs().nanos(),
+                    lifecycle.commits().count(),
+                    lifecycle.commits().nanos(),
+                    lifecycle.syncs().count(),
+                    lifecycle.syncs().nanos(),
                     base.memoryBytes());
         });
     }
 
     @Override
     public long room() {
-        return life.during(base::room);
+        return lifecycle.during(base::room);
     }
 
     @Override
     public void checkpoint(Path target) {
-        life.during(() -> {
+        lifecycle.during(() -> {
             synchronized (syncing) {
                 flush();
                 base.checkpoint(target);
@@ -253,7 +253,7 @@ public final class LayeredBackend implements StorageBackend {
 
     @Override
     public void reclaim() {
-        life.during(() -> {
+        lifecycle.during(() -> {
             base.reclaim();
             return 0;
         });
@@ -261,7 +261,7 @@ public final class LayeredBackend implements StorageBackend {
 
     @Override
     public void close() {
-        life.close(() -> {}, this::flushUnlessFailed, base::close);
+        lifecycle.close(() -> {}, this::flushUnlessFailed, base::close);
     }
 
     private void flushUnlessFailed() {

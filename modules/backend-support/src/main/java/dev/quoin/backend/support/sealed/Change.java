@@ -56,8 +56,8 @@ final class Change implements AutoCloseable {
     /** Stores a large value in overflow pages. */
     Item addOutside(byte[] key, byte[] value) {
         long first = nextPage;
-        for (int at = 0; at < value.length; at += Pages.PIECE_BYTES) {
-            add(Arrays.copyOfRange(value, at, Math.min(value.length, at + Pages.PIECE_BYTES)));
+        for (int at = 0; at < value.length; at += Pages.CHUNK_BYTES) {
+            add(Arrays.copyOfRange(value, at, Math.min(value.length, at + Pages.CHUNK_BYTES)));
         }
         return Item.outside(key, value.length, first);
     }
@@ -71,7 +71,7 @@ final class Change implements AutoCloseable {
     }
 
     void free(Outside value) {
-        for (int i = 0; i < Pages.pieces(value); i++) {
+        for (int i = 0; i < Pages.chunks(value); i++) {
             free(value.firstPage() + i);
         }
     }
@@ -86,7 +86,7 @@ final class Change implements AutoCloseable {
         State next = before.next(nextPage, roots);
         Seal seal = keys.newest().seal();
         txn.put(Layout.STATE, Layout.KEYS, keys.encode());
-        txn.put(Layout.STATE, Layout.ROOTS, seal.seal(Layout.ROOTS_PLACE, next.encode()));
+        txn.put(Layout.STATE, Layout.ROOTS, seal.seal(Layout.ROOTS_POSITION, next.encode()));
         all.remove(txn, oldest);
         if (freedCount > 0) {
             all.add(txn, next.sequence(), Arrays.copyOf(freed, freedCount));

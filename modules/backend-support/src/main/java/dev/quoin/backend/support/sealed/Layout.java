@@ -18,7 +18,7 @@ final class Layout {
     static final byte[] ROOTS = "roots".getBytes(StandardCharsets.US_ASCII);
 
     /** The position that is authenticated with the encrypted roots. No page has this number. */
-    static final long ROOTS_PLACE = 0;
+    static final long ROOTS_POSITION = 0;
 
     private static final byte FREED = 'f';
 

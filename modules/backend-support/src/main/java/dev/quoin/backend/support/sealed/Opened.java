@@ -42,7 +42,7 @@ record Opened(StoreKeys keys, State state, Freed freed) {
                 throw StorageErrors.corrupt(directory, "the encryption keys or the roots of its tables are missing");
             }
             StoreKeys known = StoreKeys.decode(directory, keys, sealing, owner);
-            byte[] plain = known.newest().seal().open(Layout.ROOTS_PLACE, roots);
+            byte[] plain = known.newest().seal().open(Layout.ROOTS_POSITION, roots);
             if (plain == null) {
                 throw StorageErrors.corrupt(directory, "the roots of its encrypted tables are damaged");
             }
@@ -80,7 +80,7 @@ record Opened(StoreKeys keys, State state, Freed freed) {
     private void write(StorageBackend inner) {
         try (WriteTxn txn = inner.begin()) {
             txn.put(Layout.STATE, Layout.KEYS, keys.encode());
-            txn.put(Layout.STATE, Layout.ROOTS, keys.newest().seal().seal(Layout.ROOTS_PLACE, state.encode()));
+            txn.put(Layout.STATE, Layout.ROOTS, keys.newest().seal().seal(Layout.ROOTS_POSITION, state.encode()));
             txn.commit(inner.appliedIndex());
         }
         inner.sync();

@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  */
 final class Pages {
     /** Chunk size for values that are stored in overflow pages. */
-    static final int PIECE_BYTES = 1 << 20;
+    static final int CHUNK_BYTES = 1 << 20;
 
-    private static final long MOST_CACHED_BYTES = 64L << 20;
+    private static final long MAX_CACHED_BYTES = 64L << 20;
     private static final int LARGEST_CACHED = 4 * Page.MAX_BYTES;
 
     private final StorageBackend inner;
@@ -32,7 +32,7 @@ final class Pages {
         this.table = table;
         this.directory = directory;
         this.keys = keys;
-        long bytes = Math.min(MOST_CACHED_BYTES, Runtime.getRuntime().maxMemory() / 8);
+        long bytes = Math.min(MAX_CACHED_BYTES, Runtime.getRuntime().maxMemory() / 8);
         this.cache = new AtomicReferenceArray<>((int) Long.highestOneBit(bytes / Page.MAX_BYTES));
     }
 
@@ -45,14 +45,14 @@ final class Pages {
     }
 
     Page page(long number) {
-        int place = (int) (number & (cache.length() - 1));
-        Page cached = cache.getAcquire(place);
+        int slot = (int) (number & (cache.length() - 1));
+        Page cached = cache.getAcquire(slot);
         if (cached != null && cached.number() == number) {
             return cached;
         }
         Page page = new Page(number, read(number));
         if (page.bytes() <= LARGEST_CACHED) {
-            cache.setRelease(place, page);
+            cache.setRelease(slot, page);
         }
         return page;
     }
@@ -81,14 +81,14 @@ final class Pages {
         byte[] value = new byte[outside.length()];
         int done = 0;
         for (long number = outside.firstPage(); done < value.length; number++) {
-            byte[] piece = read(number);
-            System.arraycopy(piece, 0, value, done, piece.length);
-            done += piece.length;
+            byte[] chunk = read(number);
+            System.arraycopy(chunk, 0, value, done, chunk.length);
+            done += chunk.length;
         }
         return value;
     }
 
-    static int pieces(Outside outside) {
-        return (outside.length() + PIECE_BYTES - 1) / PIECE_BYTES;
+    static int chunks(Outside outside) {
+        return (outside.length() + CHUNK_BYTES - 1) / CHUNK_BYTES;
     }
 }

@@ -25,7 +25,7 @@ public class SealedBackendProvider implements StorageBackendProvider {
     /** Name of the subdirectory that holds the wrapped backend's files. */
     public static final String FOLDER = "sealed";
 
-    private static final long MOST_MEMTABLE_BYTES = 64L << 20;
+    private static final long MAX_MEMTABLE_BYTES = 64L << 20;
 
     private final StorageBackendProvider inner;
     private final Sealing sealing;
@@ -97,6 +97,6 @@ public class SealedBackendProvider implements StorageBackendProvider {
     }
 
     private static long memtableBytes() {
-        return Math.min(MOST_MEMTABLE_BYTES, Runtime.getRuntime().maxMemory() / 8);
+        return Math.min(MAX_MEMTABLE_BYTES, Runtime.getRuntime().maxMemory() / 8);
     }
 }

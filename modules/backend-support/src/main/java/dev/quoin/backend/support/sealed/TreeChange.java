@@ -180,7 +180,7 @@ final class TreeChange {
      * @param last true if appends are likely, in which case pages are filled completely instead of evenly
      */
     private void write(List<Item> items, int below, boolean last, List<Item> out) {
-        int least = below == 0 ? 1 : 2;
+        int min = below == 0 ? 1 : 2;
         int left = Page.bytesOf(items);
         int count = (left + Page.MAX_BYTES - 1) / Page.MAX_BYTES;
         int share = last || count == 0 ? Page.MAX_BYTES : left / count + 1;
@@ -188,7 +188,7 @@ final class TreeChange {
         int bytes = 0;
         for (int i = 0; i < items.size(); i++) {
             int size = items.get(i).size() + Integer.BYTES;
-            if (i - begin >= least && bytes + size > share) {
+            if (i - begin >= min && bytes + size > share) {
                 add(items.subList(begin, i), out);
                 begin = i;
                 bytes = 0;

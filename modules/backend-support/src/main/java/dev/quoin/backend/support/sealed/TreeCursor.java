@@ -50,7 +50,7 @@ final class TreeCursor implements Cursor {
         if (root.isEmpty()) {
             return off();
         }
-        place(from != null && Arrays.compareUnsigned(key, from) < 0 ? from : key);
+        seekInLeaf(from != null && Arrays.compareUnsigned(key, from) < 0 ? from : key);
         return on(at[leaf()] < path[leaf()].count() || forward());
     }
 
@@ -59,7 +59,7 @@ final class TreeCursor implements Cursor {
         if (root.isEmpty()) {
             return off();
         }
-        place(to != null && Arrays.compareUnsigned(key, to) > 0 ? to : key);
+        seekInLeaf(to != null && Arrays.compareUnsigned(key, to) > 0 ? to : key);
         return on(backward());
     }
 
@@ -76,7 +76,7 @@ final class TreeCursor implements Cursor {
     }
 
     /** Moves to the key's leaf and to the first item at or after the key, which may be past the end of the leaf. */
-    private void place(byte[] key) {
+    private void seekInLeaf(byte[] key) {
         long number = root.page();
         for (int level = 0; level < path.length; level++) {
             Page page = pages.page(number);

@@ -24,7 +24,7 @@ public final class History {
             Arrays.fill(sums, 0);
         }
         for (byte[] record : batch.records()) {
-            sums[place(at)] = sum(record);
+            sums[slot(at)] = sum(record);
             last = at++;
         }
     }
@@ -32,10 +32,10 @@ public final class History {
     /** Restores the checksum of the last record that was read before a restart. */
     public void resume(long position, int sum) {
         last = position;
-        sums[place(position)] = sum;
+        sums[slot(position)] = sum;
     }
 
-    private static int place(long position) {
+    private static int slot(long position) {
         return (int) (position & SIZE - 1);
     }
 
@@ -48,7 +48,7 @@ public final class History {
 
     /** Returns the checksum of a position, or 0 when it is not known. */
     public int at(long position) {
-        return position > last || position <= last - SIZE ? 0 : sums[place(position)];
+        return position > last || position <= last - SIZE ? 0 : sums[slot(position)];
     }
 
     /**

@@ -27,7 +27,7 @@ public interface OrderListener {
      *
      * @param position the position of the request record
      * @param request the request ID, which is unchanged while one snapshot is in transit
-     * @param asked the number of earlier requests
+     * @param earlierRequests the number of earlier requests
      */
-    void wanted(long member, long position, long request, long asked);
+    void wanted(long member, long position, long request, long earlierRequests);
 }

@@ -12,8 +12,8 @@ import dev.quoin.consensus.sharedlog.place.Numbering;
  * @param numbering the mapping from positions to indexes
  * @param membership the current configuration
  * @param claim the current leader's claim
- * @param signs the number of records read from leaders, which serve as heartbeats
+ * @param heartbeats the number of records read from leaders, which serve as heartbeats
  * @param sum the checksum of the record at the position, or 0 if unknown
  */
 public record Progress(
-        long position, long applied, Numbering numbering, Membership membership, Claim claim, long signs, int sum) {}
+        long position, long applied, Numbering numbering, Membership membership, Claim claim, long heartbeats, int sum) {}

@@ -10,5 +10,5 @@ import dev.quoin.consensus.sharedlog.record.Writer;
  */
 public record Claim(long term, Writer leader) {
     /** The placeholder that applies before the first claim. */
-    public static final Claim NONE = new Claim(0, Writer.NOBODY);
+    public static final Claim NONE = new Claim(0, Writer.NONE);
 }

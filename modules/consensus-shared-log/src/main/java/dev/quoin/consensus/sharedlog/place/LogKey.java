@@ -22,7 +22,7 @@ public final class LogKey {
     private static final Path LOG = Path.of("the shared log");
 
     private final Sealing sealing;
-    private final WholeFile file;
+    private final AtomicFile file;
     private final String owner;
     private volatile @Nullable Seal seal;
 
@@ -32,10 +32,10 @@ public final class LogKey {
      * @throws ClusterException {@code CORRUPT} if the file is corrupt or the master key is wrong or missing; {@code IO}
      *     if disk access fails
      */
-    @SuppressWarnings("ByteBufferBackingArray") // WholeFile.read allocates the buffer, so its offset is 0.
+    @SuppressWarnings("ByteBufferBackingArray") // AtomicFile.read allocates the buffer, so its offset is 0.
     public LogKey(Disk disk, Path directory, long cluster) {
         sealing = disk.sealing();
-        file = new WholeFile(disk, directory, "key");
+        file = new AtomicFile(disk, directory, "key");
         owner = "the log of cluster %x".formatted(cluster);
         try {
             ByteBuffer kept = file.read();

@@ -21,14 +21,14 @@ import java.nio.ByteBuffer;
 public record LogRecord(RecordKind kind, Writer writer, long term, long number, byte[] body, boolean encrypted) {
     private static final byte[] NOTHING = {};
     private static final int HEAD = 1 + Long.BYTES + Integer.BYTES;
-    private static final int MOST_VARINT = 10;
+    private static final int MAX_VARINT = 10;
     private static final int ENCRYPTED = 0x80;
 
     /** The bytes that encryption adds to a record, with room for other ciphers. */
-    private static final int MOST_ADDED = 64;
+    private static final int MAX_CIPHER_OVERHEAD = 64;
 
     /** The maximum size of a record without its command. */
-    public static final int OVERHEAD = HEAD + 2 * MOST_VARINT + MOST_ADDED;
+    public static final int OVERHEAD = HEAD + 2 * MAX_VARINT + MAX_CIPHER_OVERHEAD;
 
     /** Creates a plaintext record. */
     public LogRecord(RecordKind kind, Writer writer, long term, long number, byte[] body) {
@@ -57,7 +57,7 @@ public record LogRecord(RecordKind kind, Writer writer, long term, long number, 
         ByteBuffer out = ByteBuffer.wrap(bytes);
         out.put((byte) (kind.code() | (encrypted ? ENCRYPTED : 0)))
                 .putLong(writer.member())
-                .putInt(writer.life());
+                .putInt(writer.incarnation());
         Varint.put(out, term);
         Varint.put(out, number);
         out.put(body);

@@ -38,7 +38,7 @@ final class Append {
         return bytes;
     }
 
-    void landed(long last) {
+    void acknowledged(long last) {
         position = last;
     }
 

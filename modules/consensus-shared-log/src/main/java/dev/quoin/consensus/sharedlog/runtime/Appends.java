@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 final class Appends {
-    private static final int MOST_UNDER_WAY = 4;
-    private static final int MOST_RECORDS = 4096;
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_IN_FLIGHT = 4;
+    private static final int MAX_RECORDS = 4096;
+    private static final int MAX_BYTES = 1 << 20;
     /** Limit for commands that were sent to the log but not yet read back. */
-    private static final long MOST_UNREAD_BYTES = 32L << 20;
+    private static final long MAX_UNREAD_BYTES = 32L << 20;
 
-    private static final int MOST_UNREAD = 1 << 16;
+    private static final int MAX_UNREAD = 1 << 16;
 
     private final Writer self;
     private final LogKey key;
@@ -38,7 +38,7 @@ final class Appends {
     private final Deque<Proposal> again = new ArrayDeque<>();
 
     private List<Control> controls = new ArrayList<>();
-    private int underWay;
+    private int inFlight;
     private int unreadCommands;
     private long unreadBytes;
     private long numbers = 1;
@@ -46,7 +46,7 @@ final class Appends {
 
     /** Sends records to the log. */
     interface Sender {
-        /** Exactly one of {@link Appends#landed} and {@link Appends#failed} follows, on the engine's thread. */
+        /** Exactly one of {@link Appends#acknowledged} and {@link Appends#failed} follows, on the engine's thread. */
         void send(Append append, List<byte[]> records);
     }
 
@@ -88,7 +88,7 @@ final class Appends {
      * @param term the current term; commands bound to another term are dropped
      */
     void begin(long now, boolean founded, long term) {
-        while (underWay < MOST_UNDER_WAY && !isGathering()) {
+        while (inFlight < MAX_IN_FLIGHT && !isGathering()) {
             Append next = new Append(controls, barriers.take(), numbers, now);
             if (founded) {
                 fill(next, term);
@@ -99,7 +99,7 @@ final class Appends {
             controls = new ArrayList<>();
             numbers += next.commands.size();
             unread.add(next);
-            underWay++;
+            inFlight++;
             lastBegun = now;
             sender.send(next, next.records(self, key, mark));
         }
@@ -116,9 +116,9 @@ final class Appends {
     }
 
     private void fill(Append next, long term) {
-        while (next.commands.size() < MOST_RECORDS && unreadCommands < MOST_UNREAD && unreadBytes < MOST_UNREAD_BYTES) {
+        while (next.commands.size() < MAX_RECORDS && unreadCommands < MAX_UNREAD && unreadBytes < MAX_UNREAD_BYTES) {
             Proposal proposal = again.isEmpty() ? proposals.peek() : again.peek();
-            if (proposal == null || next.bytes() > 0 && next.bytes() + proposal.command().length > MOST_BYTES) {
+            if (proposal == null || next.bytes() > 0 && next.bytes() + proposal.command().length > MAX_BYTES) {
                 return;
             }
             if (again.poll() == null) {
@@ -135,21 +135,21 @@ final class Appends {
         }
     }
 
-    void landed(Append append, long position) {
-        underWay--;
-        append.landed(position);
+    void acknowledged(Append append, long position) {
+        inFlight--;
+        append.acknowledged(position);
     }
 
     /** Handles a failed append. Commands are retried only if they certainly did not reach the log. */
     void failed(Append append, ClusterException cause) {
-        underWay--;
+        inFlight--;
         forget(append);
         unread.remove(append);
         boolean certain = cause.reason() != Reason.TIMEOUT;
         for (int i = append.commands.size() - 1; i >= 0 && certain; i--) {
             again.addFirst(append.commands.get(i));
         }
-        barriers.again(append.reads);
+        barriers.requeue(append.reads);
         append.controls.forEach(control -> control.failed().accept(certain ? Reason.NO_LEADER : Reason.TIMEOUT));
     }
 
@@ -188,7 +188,7 @@ final class Appends {
 
     /** Returns true if no append is in flight. */
     boolean isIdle() {
-        return underWay == 0;
+        return inFlight == 0;
     }
 
     /** Drops all queued commands. Those in flight may still be appended. */

@@ -14,46 +14,46 @@ import java.util.concurrent.atomic.AtomicInteger;
  * may add reads; only the engine thread removes them.
  */
 final class Barriers {
-    private static final int MOST = 1 << 16;
+    private static final int MAX = 1 << 16;
 
-    private final long patienceNanos;
-    private final Queue<Read> asked = new ConcurrentLinkedQueue<>();
+    private final long timeoutNanos;
+    private final Queue<Read> incoming = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
     private List<Read> waiting = new ArrayList<>();
 
     /** A pending read and its deadline. */
     record Read(Completion<Long> done, long deadline) {}
 
-    Barriers(long patienceNanos) {
-        this.patienceNanos = patienceNanos;
+    Barriers(long timeoutNanos) {
+        this.timeoutNanos = timeoutNanos;
     }
 
     /** Returns false if too many reads are pending. */
     boolean add(Completion<Long> done, long now) {
-        if (count.incrementAndGet() > MOST) {
+        if (count.incrementAndGet() > MAX) {
             count.decrementAndGet();
             return false;
         }
-        asked.add(new Read(done, now + patienceNanos));
+        incoming.add(new Read(done, now + timeoutNanos));
         return true;
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty() && asked.isEmpty();
+        return waiting.isEmpty() && incoming.isEmpty();
     }
 
     /** Removes all queued reads. Any append that starts afterwards is a valid barrier for them. */
     List<Read> take() {
         List<Read> taken = waiting;
         waiting = new ArrayList<>();
-        for (Read next = asked.poll(); next != null; next = asked.poll()) {
+        for (Read next = incoming.poll(); next != null; next = incoming.poll()) {
             taken.add(next);
         }
         return taken;
     }
 
     /** Queues reads again after their append failed. */
-    void again(List<Read> reads) {
+    void requeue(List<Read> reads) {
         waiting.addAll(reads);
     }
 

@@ -1,7 +1,7 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
 import dev.quoin.consensus.sharedlog.order.History;
-import dev.quoin.consensus.sharedlog.order.PlaceKeeper;
+import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import java.io.IOException;
 
@@ -19,20 +19,20 @@ final class Durability {
      */
     private static final int MIN_IDLE_STEP = 64;
 
-    private final PlaceKeeper place;
+    private final CheckpointStore checkpoint;
     private final History history;
     private final long step;
     private long durable;
-    private long told;
-    private long toldIndex;
+    private long reported;
+    private long reportedIndex;
 
     /**
      * Creates the tracker.
      *
      * @param kept the number of records retained for lagging members
      */
-    Durability(PlaceKeeper place, History history, long kept) {
-        this.place = place;
+    Durability(CheckpointStore checkpoint, History history, long kept) {
+        this.checkpoint = checkpoint;
         this.history = history;
         this.step = Math.max(1, kept / STEPS);
     }
@@ -51,14 +51,14 @@ final class Durability {
         long position = all ? progress.position() : progress.numbering().positionOf(durable);
         long index = Math.min(durable, progress.applied());
         long idleStep = Math.max(step, MIN_IDLE_STEP);
-        if (index > place.now().index() || position - place.now().position() >= idleStep) {
-            place.durable(index, position, history.at(position));
+        if (index > checkpoint.now().index() || position - checkpoint.now().position() >= idleStep) {
+            checkpoint.durable(index, position, history.at(position));
         }
-        if (position - told < (index > toldIndex ? step : idleStep)) {
+        if (position - reported < (index > reportedIndex ? step : idleStep)) {
             return 0;
         }
-        told = position;
-        toldIndex = index;
+        reported = position;
+        reportedIndex = index;
         return position;
     }
 }

@@ -8,13 +8,13 @@ interface EngineInbox {
     void wake();
 
     /** Runs a task on the engine thread after it has checked the progress. Tasks are never dropped. */
-    void tell(Runnable task);
+    void post(Runnable task);
 
     /** Appends this member's durable position. Engine thread only. */
     void appendDurable(long position);
 
     /** Appends a snapshot request. Engine thread only. */
-    void appendWanted(long request, long asked);
+    void appendWanted(long request, long earlierRequests);
 
     /** Drops a command of an earlier term. Engine thread only. */
     void outdated(long number);

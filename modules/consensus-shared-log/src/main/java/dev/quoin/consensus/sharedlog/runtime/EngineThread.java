@@ -8,7 +8,7 @@ import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
-import dev.quoin.consensus.sharedlog.order.PlaceKeeper;
+import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
 import dev.quoin.consensus.sharedlog.record.Writer;
@@ -26,37 +26,37 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     final ProposalQueue proposals;
     final Barriers barriers;
     final LogFeeder feeder;
-    final Standing standing;
+    final MemberStatus memberStatus;
     private final Agent agent;
     private final OwnRecords records;
     private final Appends appends;
-    private final Beginning beginning;
+    private final LogInitializer initializer;
     private final Leadership leadership;
     private final MemberChanges changes;
-    private final Handover handover;
+    private final LeaderTransfer handover;
     private final LogWriter writer;
-    private final Queue<Runnable> told = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> pendingTasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean woken = new AtomicBoolean();
     /** True once every record that was in the log at startup has been applied. */
     private boolean caughtUp;
 
-    EngineThread(ConsensusContext context, SharedLog log, PlaceKeeper place, EngineOptions options, Writer self) {
+    EngineThread(ConsensusContext context, SharedLog log, CheckpointStore checkpoint, EngineOptions options, Writer self) {
         this.context = context;
         this.options = options;
         this.self = self;
-        long patience = 5 * options.electionNanos();
+        long timeout = 5 * options.electionNanos();
         proposals = new ProposalQueue(options.maxProposals(), options.maxWaitingBytes());
-        barriers = new Barriers(patience);
+        barriers = new Barriers(timeout);
         Tuning tuning = Tuning.of(context.host().knobs());
         writer = new LogWriter(context.host(), log, options, tuning, this);
         records = new OwnRecords(self, context.identity(), () -> feeder().progress());
-        appends = new Appends(self, place.key(), records::mark, proposals, barriers, writer, tuning);
-        beginning = new Beginning(context, records, appends, place.key());
+        appends = new Appends(self, checkpoint.key(), records::mark, proposals, barriers, writer, tuning);
+        initializer = new LogInitializer(context, records, appends, checkpoint.key());
         leadership = new Leadership(self, options, context.host().random("shared-log"), this);
-        handover = new Handover(context.peers(), options.electionNanos());
-        feeder = new LogFeeder(context, log, place, self, options, this);
-        standing = new Standing(self, context.stateMachine(), feeder);
-        changes = new MemberChanges(self, patience, appends::add, standing::changing);
+        handover = new LeaderTransfer(context.peers(), options.electionNanos());
+        feeder = new LogFeeder(context, log, checkpoint, self, options, this);
+        memberStatus = new MemberStatus(self, context.stateMachine(), feeder);
+        changes = new MemberChanges(self, timeout, appends::add, memberStatus::changing);
         context.host()
                 .meters()
                 .gauge(
@@ -99,17 +99,17 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         leadership.progressed(progress, now);
         boolean silent = writer.isSilent(now, appends.waitingSince(now))
                 || feeder.outage().isLongerThan(options.outageNanos(), now);
-        standing.report(leadership, beginning.isOver() && caughtUp && !silent);
-        for (Runnable next = told.poll(); next != null; next = told.poll()) {
+        memberStatus.report(leadership, initializer.ensureInitialized() && caughtUp && !silent);
+        for (Runnable next = pendingTasks.poll(); next != null; next = pendingTasks.poll()) {
             next.run();
         }
         appends.read(progress.position(), progress.applied());
-        if (standing.isLeaderless()) {
+        if (memberStatus.isLeaderless()) {
             // The node holds these requests until there is a leader, or fails those that must not wait.
             appends.drop(Reason.NO_LEADER);
         }
         if (!writer.isPaused(now) && !feeder.hasEnded()) {
-            appends.begin(now, beginning.isOver(), leadership.term());
+            appends.begin(now, initializer.ensureInitialized(), leadership.term());
         }
     }
 
@@ -121,18 +121,18 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         }
         changes.tick(now);
         feeder.transfer().repeatRequest(now);
-        handover.look(leadership, now);
+        handover.poll(leadership, now);
         boolean leaderless = leadership.leader() == 0;
         appends.expire(now, leaderless ? Reason.NO_LEADER : Reason.TIMEOUT, "the shared log did not respond in time");
         if (writer.isFailing() && appends.isIdle() && !feeder.hasEnded()) {
             // Probe the log, because there may be no other append to detect its recovery.
-            giveSign();
+            sendHeartbeat();
         }
         agent.schedule(options.tickNanos(), this::tick);
     }
 
-    void landed(Append append, long position) {
-        appends.landed(append, position);
+    void acknowledged(Append append, long position) {
+        appends.acknowledged(append, position);
     }
 
     void failed(Append append, ClusterException cause) {
@@ -148,7 +148,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     }
 
     void change(MemberChange change, Completion<Membership> done) {
-        if (beginning.isOver()) {
+        if (initializer.ensureInitialized()) {
             changes.begin(change, done, now());
         } else {
             done.failed(new ClusterException(Reason.NO_LEADER, "the shared log is not initialized yet"));
@@ -160,7 +160,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     }
 
     /** Handles a request from the leader of a term to take over leadership. */
-    void relieve(long term) {
+    void takeOver(long term) {
         request(() -> {
             if (caughtUp
                     && term == leadership.term()
@@ -178,8 +178,8 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     }
 
     @Override
-    public void tell(Runnable task) {
-        told.add(task);
+    public void post(Runnable task) {
+        pendingTasks.add(task);
         wake();
     }
 
@@ -189,8 +189,8 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     }
 
     @Override
-    public void appendWanted(long request, long asked) {
-        append(records.wanted(request, asked));
+    public void appendWanted(long request, long earlierRequests) {
+        append(records.wanted(request, earlierRequests));
     }
 
     @Override
@@ -213,7 +213,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     }
 
     @Override
-    public void giveSign() {
+    public void sendHeartbeat() {
         append(records.mark());
     }
 
@@ -227,14 +227,14 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
 
             @Override
             public void failed(ClusterException cause) {
-                leadership.askAgain();
+                leadership.abandonBarrier();
                 if (!caughtUp && cause.reason() != Reason.STOPPED) {
                     begin();
                 }
             }
         };
         if (!barriers.add(read, now())) {
-            leadership.askAgain();
+            leadership.abandonBarrier();
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  */
 final class Leadership {
     /** The minimum number of heartbeats per election timeout. */
-    private static final int SIGNS = 3;
+    private static final int HEARTBEATS_PER_TIMEOUT = 3;
 
     private final Writer self;
     private final EngineOptions options;
@@ -22,12 +22,12 @@ final class Leadership {
     private final Steps steps;
     private Claim claim = Claim.NONE;
     private Membership membership = Membership.empty();
-    private long signs;
+    private long heartbeats;
     private long heardAt;
-    private long patience;
+    private long timeout;
     private long claimedAt;
     private long claimedTerm;
-    private boolean asking;
+    private boolean verifying;
 
     /** The actions that the engine performs for this class. */
     interface Steps {
@@ -35,7 +35,7 @@ final class Leadership {
         void claim(long term);
 
         /** Appends a heartbeat. */
-        void giveSign();
+        void sendHeartbeat();
 
         /** Runs a task once everything that is in the log now has been read. */
         void onceRead(Runnable task);
@@ -49,17 +49,17 @@ final class Leadership {
     }
 
     void progressed(Progress progress, long now) {
-        if (progress.signs() != signs || !progress.claim().equals(claim)) {
-            signs = progress.signs();
+        if (progress.heartbeats() != heartbeats || !progress.claim().equals(claim)) {
+            heartbeats = progress.heartbeats();
             claim = progress.claim();
-            listenAnew(now);
+            resetElectionTimer(now);
         }
         membership = progress.membership();
     }
 
-    private void listenAnew(long now) {
+    private void resetElectionTimer(long now) {
         heardAt = now;
-        patience = options.electionNanos() + random.nextLong(options.electionNanos());
+        timeout = options.electionNanos() + random.nextLong(options.electionNanos());
     }
 
     /** Returns whether this process leads, as far as the log was read. */
@@ -92,33 +92,33 @@ final class Leadership {
     /** Sends a heartbeat or starts a takeover if one is due. Call this periodically, but only after catching up. */
     void tick(long now, long lastAppend) {
         if (isOwn()) {
-            if (!isAlone() && now - lastAppend >= options.electionNanos() / SIGNS) {
-                steps.giveSign();
+            if (!isAlone() && now - lastAppend >= options.electionNanos() / HEARTBEATS_PER_TIMEOUT) {
+                steps.sendHeartbeat();
             }
         } else if (isVoter(self.member())) {
             if (leader() == 0) {
                 claim(now);
-            } else if (now - heardAt > patience && !asking) {
-                ask(now);
+            } else if (now - heardAt > timeout && !verifying) {
+                verifyThenClaim(now);
             }
         }
     }
 
     /** Reads to the end of the log before claiming, because it may hold unread heartbeats. */
-    private void ask(long now) {
-        asking = true;
-        long heard = signs;
+    private void verifyThenClaim(long now) {
+        verifying = true;
+        long heard = heartbeats;
         steps.onceRead(() -> {
-            asking = false;
-            if (heard == signs && !isOwn()) {
+            verifying = false;
+            if (heard == heartbeats && !isOwn()) {
                 claim(now);
             }
         });
     }
 
     /** Abandons the pending read barrier, so that the next tick starts another. */
-    void askAgain() {
-        asking = false;
+    void abandonBarrier() {
+        verifying = false;
     }
 
     /** Claims the next term, unless this member already claimed it within the last election timeout. */

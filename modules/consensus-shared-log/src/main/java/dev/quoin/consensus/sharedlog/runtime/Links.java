@@ -10,9 +10,9 @@ import java.io.IOException;
 record Links(EngineThread engine) implements PeerHandler {
     @Override
     public void received(long from, byte[] message) {
-        long term = Handover.termOf(message);
+        long term = LeaderTransfer.termOf(message);
         if (term >= 0) {
-            engine.relieve(term);
+            engine.takeOver(term);
         }
     }
 
@@ -32,7 +32,7 @@ record Links(EngineThread engine) implements PeerHandler {
     }
 
     @Override
-    public void called(String method, byte[] request, Completion<byte[]> answer) {
-        answer.failed(new ClusterException(Reason.UNSUPPORTED, "unknown question " + method));
+    public void called(String method, byte[] request, Completion<byte[]> response) {
+        response.failed(new ClusterException(Reason.UNSUPPORTED, "unknown question " + method));
     }
 }

@@ -8,9 +8,9 @@ import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.order.Memberships;
-import dev.quoin.consensus.sharedlog.order.Order;
+import dev.quoin.consensus.sharedlog.order.LogApplier;
 import dev.quoin.consensus.sharedlog.order.OrderListener;
-import dev.quoin.consensus.sharedlog.order.PlaceKeeper;
+import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
@@ -22,19 +22,19 @@ import java.util.List;
 /** Applies records on the apply thread, and reads the next batch while the current one is applied. */
 final class LogFeeder implements OrderListener, LogInput.Reader {
     private static final int INBOX = 1024;
-    private static final int MOST_AHEAD = 2;
+    private static final int MAX_READ_AHEAD = 2;
 
     private final ConsensusContext context;
     private final Writer self;
     private final EngineInbox engine;
-    private final Order order;
+    private final LogApplier order;
     private final Agent agent;
     private final LogInput input;
     private final Trimmer trimmer;
     private final Durability durability;
     private final StateTransfer transfer;
     private final Deque<LogBatch> batches = new ArrayDeque<>();
-    private List<Runnable> told = new ArrayList<>();
+    private List<Runnable> pendingTasks = new ArrayList<>();
     /** True once applying has stopped for good, because the log is corrupt or this member was removed. */
     private volatile boolean ended;
 
@@ -43,7 +43,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
     LogFeeder(
             ConsensusContext context,
             SharedLog log,
-            PlaceKeeper place,
+            CheckpointStore checkpoint,
             Writer self,
             EngineOptions options,
             EngineInbox engine) {
@@ -51,13 +51,13 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         this.self = self;
         this.engine = engine;
         History history = new History();
-        order = new Order(context.identity().clusterId(), self, context.stateMachine(), place, history, this);
+        order = new LogApplier(context.identity().clusterId(), self, context.stateMachine(), checkpoint, history, this);
         progress = order.progress();
         agent = context.host().startAgent("shared-log-apply", INBOX, () -> {});
         input = new LogInput(log, agent, context.host().clock(), history, this, progress.position());
         trimmer = new Trimmer(log, options.catchUpEntries());
-        durability = new Durability(place, history, options.catchUpEntries());
-        transfer = new StateTransfer(context, self, options, place, agent, engine, this::transferred);
+        durability = new Durability(checkpoint, history, options.catchUpEntries());
+        transfer = new StateTransfer(context, self, options, checkpoint, agent, engine, this::transferred);
     }
 
     void start() {
@@ -105,7 +105,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
 
     @Override
     public void trimmed(long upTo) {
-        trimmer.beginsBehind(upTo);
+        trimmer.markTrimmed(upTo);
         behind();
     }
 
@@ -127,17 +127,17 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         batches.add(batch);
         readOn();
         if (batches.size() == 1) {
-            carryOut();
+            applyNext();
         }
     }
 
     private void readOn() {
-        if (!ended && batches.size() < MOST_AHEAD) {
+        if (!ended && batches.size() < MAX_READ_AHEAD) {
             input.read();
         }
     }
 
-    private void carryOut() {
+    private void applyNext() {
         if (transfer.isWaiting()) {
             return;
         }
@@ -157,7 +157,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         }
         readOn();
         if (!batches.isEmpty() && !ended) {
-            agent.offer(this::carryOut);
+            agent.offer(this::applyNext);
         }
     }
 
@@ -165,8 +165,8 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         progress = order.progress();
         keep();
         // Notify only after publishing, so that the progress already reflects each event.
-        told.forEach(engine::tell);
-        told = new ArrayList<>();
+        pendingTasks.forEach(engine::post);
+        pendingTasks = new ArrayList<>();
         engine.wake();
     }
 
@@ -183,7 +183,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
             long position = durability.keep(progress);
             if (position > 0) {
                 // Use a new task, which runs after the disk write has completed.
-                agent.offer(() -> engine.tell(() -> engine.appendDurable(position)));
+                agent.offer(() -> engine.post(() -> engine.appendDurable(position)));
             }
         } catch (IOException e) {
             context.host().fatal("cannot save the shared log checkpoint: " + e.getMessage(), e);
@@ -197,12 +197,12 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
     /** Notifies the engine before the progress is published, because that progress makes it discard the append. */
     @Override
     public void outdated(long number) {
-        engine.tell(() -> engine.outdated(number));
+        engine.post(() -> engine.outdated(number));
     }
 
     @Override
     public void changed(long number, Membership after, String refusal) {
-        told.add(() -> engine.changed(number, after, refusal));
+        pendingTasks.add(() -> engine.changed(number, after, refusal));
     }
 
     @Override
@@ -212,9 +212,9 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
     }
 
     @Override
-    public void wanted(long member, long position, long request, long asked) {
+    public void wanted(long member, long position, long request, long earlierRequests) {
         trimmer.wanted(member, position, request, now());
-        transfer.wanted(member, order.progress(), request, asked);
+        transfer.wanted(member, order.progress(), request, earlierRequests);
     }
 
     void close() {

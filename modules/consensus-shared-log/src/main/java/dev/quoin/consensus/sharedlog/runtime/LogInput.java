@@ -16,7 +16,7 @@ import dev.quoin.consensus.sharedlog.order.History;
  * which saves the client a round trip. It is still read later and must then match.
  */
 final class LogInput {
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
     private static final long RETRY_NANOS = 100_000_000;
 
     private final SharedLog log;
@@ -93,7 +93,7 @@ final class LogInput {
         }
         reading = true;
         long from = seen;
-        log.read(checking ? seen - 1 : seen, MOST_BYTES, new Completion<>() {
+        log.read(checking ? seen - 1 : seen, MAX_BYTES, new Completion<>() {
             @Override
             public void done(LogBatch batch) {
                 agent.offer(() -> took(from, batch));

@@ -11,8 +11,8 @@ import java.util.List;
 
 /** Sends appends to the log, with exponential backoff after failures. */
 final class LogWriter implements Appends.Sender {
-    private static final long LEAST_PAUSE = 20_000_000;
-    private static final long MOST_PAUSE = 500_000_000;
+    private static final long MIN_BACKOFF = 20_000_000;
+    private static final long MAX_BACKOFF = 500_000_000;
 
     private final Clock clock;
     private final SharedLog log;
@@ -53,7 +53,7 @@ final class LogWriter implements Appends.Sender {
                     durations.observeNanos(now - append.begun);
                     outage.over(now);
                     pause = 0;
-                    engine.landed(append, position);
+                    engine.acknowledged(append, position);
                     if (tuning.ownRecords() && records.size() == 1) {
                         // Only for a single record: other members' records may be interleaved with several.
                         engine.feeder.appended(new LogBatch(position, records));
@@ -66,7 +66,7 @@ final class LogWriter implements Appends.Sender {
                 engine.request(() -> {
                     long now = clock.nanoTime();
                     outage.failed(cause, now);
-                    pause = Math.clamp(2 * pause, LEAST_PAUSE, MOST_PAUSE);
+                    pause = Math.clamp(2 * pause, MIN_BACKOFF, MAX_BACKOFF);
                     pausedUntil = now + pause;
                     engine.failed(append, cause);
                 });

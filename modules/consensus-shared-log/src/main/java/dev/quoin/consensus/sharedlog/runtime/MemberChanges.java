@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Tracks the membership changes requested from this member, one at a time. Runs on the engine thread. */
 final class MemberChanges {
     private final Writer self;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final Consumer<Control> append;
     private final Consumer<Boolean> changing;
     /** The changes that may still be applied, including those whose callers have timed out. */
     private final Set<Long> open = new HashSet<>();
 
-    private @Nullable Completion<Membership> asked;
+    private @Nullable Completion<Membership> pending;
     private long number;
     private long deadline;
 
@@ -32,20 +32,20 @@ final class MemberChanges {
      *
      * @param changing receives true while a change may be in flight
      */
-    MemberChanges(Writer self, long patienceNanos, Consumer<Control> append, Consumer<Boolean> changing) {
+    MemberChanges(Writer self, long timeoutNanos, Consumer<Control> append, Consumer<Boolean> changing) {
         this.self = self;
-        this.patienceNanos = patienceNanos;
+        this.timeoutNanos = timeoutNanos;
         this.append = append;
         this.changing = changing;
     }
 
     void begin(MemberChange change, Completion<Membership> done, long now) {
-        if (asked != null) {
+        if (pending != null) {
             done.failed(new ClusterException(Reason.CHANGE_PENDING, "another membership change is in progress"));
             return;
         }
-        asked = done;
-        deadline = now + patienceNanos;
+        pending = done;
+        deadline = now + timeoutNanos;
         open.add(++number);
         changing.accept(true);
         append(new LogRecord(RecordKind.CHANGE, self, 0, number, ChangeBody.encode(change)));
@@ -55,7 +55,7 @@ final class MemberChanges {
         append.accept(new Control(record, reason -> {
             if (reason == Reason.TIMEOUT) {
                 end(record.number(), reason, "the shared log did not acknowledge the change");
-            } else if (record.number() == number && asked != null) {
+            } else if (record.number() == number && pending != null) {
                 append(record);
             }
         }));
@@ -65,12 +65,12 @@ final class MemberChanges {
     void changed(long which, Membership after, String refusal) {
         open.remove(which);
         changing.accept(!open.isEmpty());
-        Completion<Membership> done = asked;
+        Completion<Membership> done = pending;
         if (done == null || which != number) {
             return;
         }
         if (refusal.isEmpty()) {
-            asked = null;
+            pending = null;
             done.done(after);
         } else {
             end(which, Reason.REJECTED, refusal);
@@ -78,7 +78,7 @@ final class MemberChanges {
     }
 
     void tick(long now) {
-        if (asked != null && now - deadline > 0) {
+        if (pending != null && now - deadline > 0) {
             end(number, Reason.TIMEOUT, "the shared log did not respond in time");
         }
     }
@@ -88,9 +88,9 @@ final class MemberChanges {
     }
 
     private void end(long which, Reason reason, String why) {
-        Completion<Membership> done = asked;
+        Completion<Membership> done = pending;
         if (done != null && which == number) {
-            asked = null;
+            pending = null;
             done.failed(new ClusterException(reason, why));
         }
     }

@@ -22,14 +22,14 @@ final class Outage {
     }
 
     void failed(ClusterException cause, long now) {
-        String said = String.valueOf(cause.getMessage());
+        String error = String.valueOf(cause.getMessage());
         if (message.isEmpty()) {
             since = now;
         }
-        if (!message.equals(said)) {
-            LOG.atWarn().addKeyValue("error", said).log("cannot {} the shared log; retrying", what);
+        if (!message.equals(error)) {
+            LOG.atWarn().addKeyValue("error", error).log("cannot {} the shared log; retrying", what);
         }
-        message = said;
+        message = error;
     }
 
     void over(long now) {

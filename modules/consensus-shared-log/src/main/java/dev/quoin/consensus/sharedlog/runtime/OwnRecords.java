@@ -34,8 +34,8 @@ record OwnRecords(Writer self, MemberIdentity identity, Supplier<Progress> progr
         return new LogRecord(RecordKind.DURABLE, self, 0, position);
     }
 
-    /** Creates a snapshot request; {@code asked} is the number of earlier requests. */
-    LogRecord wanted(long request, long asked) {
-        return new LogRecord(RecordKind.WANTED, self, request, asked);
+    /** Creates a snapshot request; {@code earlierRequests} is the number of earlier requests. */
+    LogRecord wanted(long request, long earlierRequests) {
+        return new LogRecord(RecordKind.WANTED, self, request, earlierRequests);
     }
 }

@@ -12,25 +12,25 @@ final class ProposalQueue {
     /** Urgent commands may exceed each limit by the limit divided by this. */
     private static final int URGENT_SHARE = 8;
 
-    private final int most;
-    private final long mostBytes;
+    private final int max;
+    private final long maxBytes;
     private final Queue<Proposal> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
 
-    ProposalQueue(int most, long mostBytes) {
-        this.most = most;
-        this.mostBytes = mostBytes;
+    ProposalQueue(int max, long maxBytes) {
+        this.max = max;
+        this.maxBytes = maxBytes;
     }
 
     /** Returns false if the queue is full. */
     boolean offer(Proposal proposal, Priority priority) {
-        int reserve = priority == Priority.URGENT ? Math.ceilDiv(most, URGENT_SHARE) : 0;
-        long reserveBytes = priority == Priority.URGENT ? mostBytes / URGENT_SHARE : 0;
+        int reserve = priority == Priority.URGENT ? Math.ceilDiv(max, URGENT_SHARE) : 0;
+        long reserveBytes = priority == Priority.URGENT ? maxBytes / URGENT_SHARE : 0;
         int length = proposal.command().length;
-        boolean tooMany = count.incrementAndGet() > most + reserve;
+        boolean tooMany = count.incrementAndGet() > max + reserve;
         // An empty queue accepts a command of any size.
-        boolean tooMuch = bytes.addAndGet(length) > mostBytes + reserveBytes && bytes.get() > length;
+        boolean tooMuch = bytes.addAndGet(length) > maxBytes + reserveBytes && bytes.get() > length;
         if (tooMany || tooMuch) {
             count.decrementAndGet();
             bytes.addAndGet(-length);

@@ -14,10 +14,10 @@ import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.MemberIdentity;
-import dev.quoin.consensus.sharedlog.order.PlaceKeeper;
+import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.place.LogKey;
-import dev.quoin.consensus.sharedlog.place.Place;
-import dev.quoin.consensus.sharedlog.place.PlaceFile;
+import dev.quoin.consensus.sharedlog.place.Checkpoint;
+import dev.quoin.consensus.sharedlog.place.CheckpointFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -65,10 +65,10 @@ public final class SharedLogEngineProvider implements ConsensusProvider {
                     "a member on a shared log needs no quorum: use member remove instead of forcing a new cluster");
         }
         Disk disk = context.host().disk();
-        PlaceFile file = new PlaceFile(disk, context.directory(), context.identity());
+        CheckpointFile file = new CheckpointFile(disk, context.directory(), context.identity());
         LogKey key = new LogKey(disk, context.directory(), context.identity().clusterId());
-        PlaceKeeper place = new PlaceKeeper(file, key, context.stateMachine().appliedIndex());
-        return new SharedLogMember(EngineOptions.of(config), context, log, place);
+        CheckpointStore checkpoint = new CheckpointStore(file, key, context.stateMachine().appliedIndex());
+        return new SharedLogMember(EngineOptions.of(config), context, log, checkpoint);
     }
 
     /** Seeds a new shared log with the state. Logged commands that the state does not include are rejected. */
@@ -87,7 +87,7 @@ public final class SharedLogEngineProvider implements ConsensusProvider {
             last = Math.max(last, entry.index());
         }
         try {
-            new PlaceFile(disk, directory, identity).save(Place.seeded(last, seed.term()));
+            new CheckpointFile(disk, directory, identity).save(Checkpoint.seeded(last, seed.term()));
         } catch (IOException e) {
             throw new ClusterException(Reason.IO, directory + ": " + e.getMessage(), e);
         }

@@ -10,7 +10,7 @@ import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
-import dev.quoin.consensus.sharedlog.order.PlaceKeeper;
+import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.Map;
@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
 
 /** The consensus engine of one member, backed by a shared log. Thread-safe. */
 final class SharedLogMember implements ConsensusNode {
-    private static final int MOST_COMMAND_BYTES = SharedLog.MAX_RECORD_BYTES - LogRecord.OVERHEAD;
+    private static final int MAX_COMMAND_BYTES = SharedLog.MAX_RECORD_BYTES - LogRecord.OVERHEAD;
 
     private final EngineOptions options;
     private final ConsensusContext context;
     private final SharedLog log;
-    private final PlaceKeeper place;
+    private final CheckpointStore checkpoint;
     private final Writer self;
     private volatile @Nullable EngineThread engine;
     private volatile boolean stopped;
 
-    SharedLogMember(EngineOptions options, ConsensusContext context, SharedLog log, PlaceKeeper place) {
+    SharedLogMember(EngineOptions options, ConsensusContext context, SharedLog log, CheckpointStore checkpoint) {
         this.options = options;
         this.context = context;
         this.log = log;
-        this.place = place;
-        int life = context.host().random("shared-log-life").nextInt();
-        this.self = new Writer(context.identity().memberId(), life);
+        this.checkpoint = checkpoint;
+        int incarnation = context.host().random("shared-log-life").nextInt();
+        this.self = new Writer(context.identity().memberId(), incarnation);
     }
 
     @Override
@@ -42,7 +42,7 @@ final class SharedLogMember implements ConsensusNode {
         if (engine != null || stopped) {
             throw new IllegalStateException("already started or closed");
         }
-        EngineThread begun = new EngineThread(context, log, place, options, self);
+        EngineThread begun = new EngineThread(context, log, checkpoint, options, self);
         try {
             context.peers().start(new Links(begun));
         } catch (RuntimeException e) {
@@ -60,10 +60,10 @@ final class SharedLogMember implements ConsensusNode {
             onDropped.dropped(Reason.STOPPED);
             return true;
         }
-        if (command.length > MOST_COMMAND_BYTES) {
+        if (command.length > MAX_COMMAND_BYTES) {
             return false;
         }
-        Proposal proposal = new Proposal(command, running.standing.ownTerm(), onDropped);
+        Proposal proposal = new Proposal(command, running.memberStatus.ownTerm(), onDropped);
         boolean taken = running.proposals.offer(proposal, priority);
         if (taken) {
             running.wake();
@@ -86,7 +86,7 @@ final class SharedLogMember implements ConsensusNode {
     @Override
     public boolean isReadSafeNow() {
         EngineThread running = running();
-        return running != null && running.standing.isReadSafe();
+        return running != null && running.memberStatus.isReadSafe();
     }
 
     @Override
@@ -109,7 +109,7 @@ final class SharedLogMember implements ConsensusNode {
     public ConsensusStatus status() {
         EngineThread running = engine;
         if (running != null) {
-            return running.standing.status();
+            return running.memberStatus.status();
         }
         long applied = context.stateMachine().appliedIndex();
         Membership membership = context.stateMachine().membership();

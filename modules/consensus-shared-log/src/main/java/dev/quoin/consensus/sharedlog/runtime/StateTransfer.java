@@ -5,7 +5,7 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.PeerHandler.SnapshotReceiver;
-import dev.quoin.consensus.sharedlog.order.PlaceKeeper;
+import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import dev.quoin.consensus.sharedlog.snapshot.OutgoingSnapshots;
@@ -27,14 +27,14 @@ import org.slf4j.LoggerFactory;
 final class StateTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(StateTransfer.class);
     /** The interval between requests, in election timeouts. */
-    private static final int PATIENCE = 2;
+    private static final int RETRY_ELECTIONS = 2;
     /** The interval for repeating a request. It is well below the time for which {@link Trimmer} retains the log. */
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final ConsensusContext context;
     private final Writer self;
     private final EngineOptions options;
-    private final PlaceKeeper place;
+    private final CheckpointStore checkpoint;
     private final Agent agent;
     private final EngineInbox engine;
     private final LongConsumer replaced;
@@ -44,13 +44,13 @@ final class StateTransfer {
     /** The reason that snapshots cannot be used, or empty. Only a restart clears it. */
     private volatile String refusal = "";
 
-    private long asked;
+    private long earlierRequests;
     private long request;
 
     /** The last request that was appended, and when. Used only by the engine's thread. */
     private @Nullable Appended appended;
 
-    private record Appended(long request, long asked, long at) {}
+    private record Appended(long request, long earlierRequests, long at) {}
 
     /**
      * Creates the transfer and removes any leftover snapshot file.
@@ -61,14 +61,14 @@ final class StateTransfer {
             ConsensusContext context,
             Writer self,
             EngineOptions options,
-            PlaceKeeper place,
+            CheckpointStore checkpoint,
             Agent agent,
             EngineInbox engine,
             LongConsumer replaced) {
         this.context = context;
         this.self = self;
         this.options = options;
-        this.place = place;
+        this.checkpoint = checkpoint;
         this.agent = agent;
         this.engine = engine;
         this.replaced = replaced;
@@ -87,8 +87,8 @@ final class StateTransfer {
                 .addKeyValue("index", progress.applied())
                 .log("the shared log was trimmed past this member's state; requesting a snapshot");
         waiting = true;
-        asked = 0;
-        ask();
+        earlierRequests = 0;
+        requestSnapshot();
     }
 
     /** Returns a one-line status for the operator, or an empty string. Thread-safe. */
@@ -103,18 +103,18 @@ final class StateTransfer {
         return waiting;
     }
 
-    private void ask() {
+    private void requestSnapshot() {
         if (waiting && refusal.isEmpty()) {
             // While a snapshot is arriving, reuse the request ID, so that the log after the snapshot is retained. A
             // snapshot requested by an earlier process does not count.
-            if (asked == 0 || !spool.isBusy()) {
+            if (earlierRequests == 0 || !spool.isBusy()) {
                 request = context.host().clock().nanoTime() & Long.MAX_VALUE;
-                asked++;
+                earlierRequests++;
             }
             long which = request;
-            long before = asked - 1;
-            engine.tell(() -> append(which, before));
-            agent.schedule(PATIENCE * options.electionNanos(), this::ask);
+            long before = earlierRequests - 1;
+            engine.post(() -> append(which, before));
+            agent.schedule(RETRY_ELECTIONS * options.electionNanos(), this::requestSnapshot);
         }
     }
 
@@ -125,7 +125,7 @@ final class StateTransfer {
     void repeatRequest(long now) {
         Appended last = appended;
         if (last != null && waiting && spool.isBusy() && now - last.at() >= REPEAT_NANOS) {
-            append(last.request(), last.asked());
+            append(last.request(), last.earlierRequests());
         }
     }
 
@@ -145,7 +145,7 @@ final class StateTransfer {
         long leader = progress.claim().leader().member();
         int first = Math.max(0, others.indexOf(leader));
         if (others.get(Math.floorMod(first + times, others.size())) == self.member()) {
-            outgoing.send(member, which, progress, place.key().header(), context.stateMachine()::openSnapshot);
+            outgoing.send(member, which, progress, checkpoint.key().header(), context.stateMachine()::openSnapshot);
         }
     }
 
@@ -162,14 +162,14 @@ final class StateTransfer {
         long applied = context.stateMachine().appliedIndex();
         if (!waiting
                 || head.meta().index() < applied
-                || head.position() <= place.now().resume(applied)) {
+                || head.position() <= checkpoint.now().resume(applied)) {
             spool.forget();
             return;
         }
         try {
             // Save the checkpoint first. It is valid for both the old and the new state.
-            place.takeKey(head.key());
-            place.replacing(head.place());
+            checkpoint.takeKey(head.key());
+            checkpoint.replacing(head.checkpoint());
         } catch (ClusterException e) {
             refusal = String.valueOf(e.getMessage());
             spool.forget();

@@ -50,7 +50,7 @@ final class Trimmer {
     }
 
     /** Records that the log is trimmed up to a position. */
-    void beginsBehind(long position) {
+    void markTrimmed(long position) {
         trimmed = Math.max(trimmed, position);
     }
 
@@ -68,7 +68,7 @@ final class Trimmer {
         if (hold != null && position >= hold.position) {
             advance(member, hold, position, trimmable - position, now);
         }
-        long upTo = least(trimmable);
+        long upTo = limitByHolds(trimmable);
         if (upTo > trimmed) {
             trimmed = upTo;
             if (leads) {
@@ -96,7 +96,7 @@ final class Trimmer {
         return positions.isEmpty() ? 0 : positions.get((positions.size() - 1) / 2);
     }
 
-    private long least(long upTo) {
+    private long limitByHolds(long upTo) {
         return holds.values().stream()
                 .mapToLong(hold -> Math.min(upTo, hold.position - 1))
                 .min()

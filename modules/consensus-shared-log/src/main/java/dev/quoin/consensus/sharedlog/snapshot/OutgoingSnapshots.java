@@ -16,12 +16,12 @@ import org.slf4j.LoggerFactory;
 /** Sends requested snapshots: one at a time per member, and to a limited number of members at once. */
 public final class OutgoingSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(OutgoingSnapshots.class);
-    private static final int MOST = 4;
+    private static final int MAX = 4;
 
     private final PeerTransport peers;
     private final Set<Long> receiving = ConcurrentHashMap.newKeySet();
     /** The last request served for each member. Used only by the apply thread. */
-    private final Map<Long, Long> answered = new HashMap<>();
+    private final Map<Long, Long> served = new HashMap<>();
 
     /** Creates a sender that uses the peer transport. */
     public OutgoingSnapshots(PeerTransport peers) {
@@ -35,11 +35,11 @@ public final class OutgoingSnapshots {
      * @param open opens the snapshot
      */
     public void send(long member, long request, Progress now, byte[] key, Supplier<SnapshotSource> open) {
-        boolean again = Long.valueOf(request).equals(answered.get(member));
-        if (again || receiving.size() >= MOST || !receiving.add(member)) {
+        boolean again = Long.valueOf(request).equals(served.get(member));
+        if (again || receiving.size() >= MAX || !receiving.add(member)) {
             return;
         }
-        answered.put(member, request);
+        served.put(member, request);
         SnapshotSource source = open.get();
         SnapshotHead head = new SnapshotHead(source.meta(), now.position(), now.numbering(), now.claim(), key);
         String name = Long.toHexString(member);

@@ -4,7 +4,7 @@ import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.SnapshotMeta;
 import dev.quoin.consensus.sharedlog.place.Claim;
 import dev.quoin.consensus.sharedlog.place.Numbering;
-import dev.quoin.consensus.sharedlog.place.Place;
+import dev.quoin.consensus.sharedlog.place.Checkpoint;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -26,7 +26,7 @@ import java.util.TreeMap;
 public record SnapshotHead(SnapshotMeta meta, long position, Numbering numbering, Claim claim, byte[] key) {
     private static final byte VERSION = 1;
     private static final int FIXED = 1 + 7 * Long.BYTES + 4 * Integer.BYTES;
-    private static final int MOST_MEMBERS = 1 << 16;
+    private static final int MAX_MEMBERS = 1 << 16;
 
     /** Returns the bytes of the message. */
     public byte[] encode() {
@@ -37,7 +37,7 @@ public record SnapshotHead(SnapshotMeta meta, long position, Numbering numbering
         out.putLong(numbering.founded()).putLong(numbering.index()).putInt(numbering.members());
         out.putLong(claim.term())
                 .putLong(claim.leader().member())
-                .putInt(claim.leader().life());
+                .putInt(claim.leader().incarnation());
         put(out, members.voters());
         put(out, members.learners());
         return out.put(key).array();
@@ -76,7 +76,7 @@ public record SnapshotHead(SnapshotMeta meta, long position, Numbering numbering
 
     private static Set<Long> ids(ByteBuffer in) throws IOException {
         int count = in.getInt();
-        if (count < 0 || count > MOST_MEMBERS) {
+        if (count < 0 || count > MAX_MEMBERS) {
             throw new IOException("invalid snapshot header with " + count + " members");
         }
         Set<Long> ids = new HashSet<>();
@@ -87,9 +87,9 @@ public record SnapshotHead(SnapshotMeta meta, long position, Numbering numbering
     }
 
     /** Returns the checkpoint of a member that has installed this snapshot. */
-    public Place place() {
+    public Checkpoint checkpoint() {
         NavigableMap<Long, Claim> claims = new TreeMap<>();
         claims.put(meta.index(), claim);
-        return new Place(numbering, claims, meta.index(), position, 0, key.length > 0);
+        return new Checkpoint(numbering, claims, meta.index(), position, 0, key.length > 0);
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.consensus.sharedlog.place.LogKey;
-import dev.quoin.consensus.sharedlog.place.PlaceFile;
+import dev.quoin.consensus.sharedlog.place.CheckpointFile;
 import dev.quoin.testkit.host.SimDisk;
 import dev.quoin.testkit.host.SimSealing;
 import java.io.IOException;
@@ -19,8 +19,8 @@ class PlaceKeeperTest {
 
     private final SimDisk disk = new SimDisk(new SplittableRandom(1));
 
-    private PlaceKeeper open() {
-        return new PlaceKeeper(new PlaceFile(disk, FOLDER, new MemberIdentity(7, 2)), new LogKey(disk, FOLDER, 7), 0);
+    private CheckpointStore open() {
+        return new CheckpointStore(new CheckpointFile(disk, FOLDER, new MemberIdentity(7, 2)), new LogKey(disk, FOLDER, 7), 0);
     }
 
     /** A member without the key would propose a new one and write records that the others cannot read. */
@@ -29,7 +29,7 @@ class PlaceKeeperTest {
         disk.createDirectories(FOLDER);
         disk.settle();
         disk.setSealing(new SimSealing(new SplittableRandom(1), true, "a"));
-        PlaceKeeper keeper = open();
+        CheckpointStore keeper = open();
         assertThat(keeper.takeKey(keeper.key().create())).isTrue();
         assertThat(open().key().isKnown()).isTrue();
         disk.delete(FOLDER.resolve("key"));

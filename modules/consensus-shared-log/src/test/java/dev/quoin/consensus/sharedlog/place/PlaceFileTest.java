@@ -20,7 +20,7 @@ class PlaceFileTest {
     private static final Numbering NUMBERING = new Numbering(2, 10, 3);
 
     private final SimDisk disk = new SimDisk(new SplittableRandom(1));
-    private final PlaceFile file = new PlaceFile(disk, FOLDER, new MemberIdentity(1, 2));
+    private final CheckpointFile file = new CheckpointFile(disk, FOLDER, new MemberIdentity(1, 2));
 
     @BeforeEach
     void folder() throws IOException {
@@ -28,8 +28,8 @@ class PlaceFileTest {
         disk.settle();
     }
 
-    private static Place place() {
-        return Place.beginning(10)
+    private static Checkpoint place() {
+        return Checkpoint.initial(10)
                 .founded(NUMBERING)
                 .claimed(20, new Claim(1, new Writer(3, 4)))
                 .claimed(30, new Claim(2, new Writer(5, 6)));
@@ -54,7 +54,7 @@ class PlaceFileTest {
 
     @Test
     void resumesAfterAppliedState() {
-        Place place = place().durable(40, 33, 1);
+        Checkpoint place = place().durable(40, 33, 1);
         assertThat(place.resume(40)).as("later records have no effect").isEqualTo(33);
         assertThat(place.resume(50)).isEqualTo(NUMBERING.positionOf(50));
         assertThat(place.resume(35)).as("an older state").isEqualTo(NUMBERING.positionOf(35));
@@ -90,7 +90,7 @@ class PlaceFileTest {
     void rejectsMissingOrForeignCheckpoint() throws IOException {
         refused("has no position in the shared log");
         file.save(place());
-        assertThatThrownBy(() -> new PlaceFile(disk, FOLDER, new MemberIdentity(1, 3)).open(30))
+        assertThatThrownBy(() -> new CheckpointFile(disk, FOLDER, new MemberIdentity(1, 3)).open(30))
                 .hasMessageContaining("belongs to member 2 of cluster 1");
     }
 

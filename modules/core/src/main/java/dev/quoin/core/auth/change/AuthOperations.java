@@ -27,7 +27,7 @@ import java.util.function.LongFunction;
 public final class AuthOperations {
     private final LiveRules rules;
     private final LongFunction<ResponseHeader> headers;
-    private final Switch power;
+    private final AuthSwitch authSwitch;
     private final Users users;
     private final Roles roles;
 
@@ -39,7 +39,7 @@ public final class AuthOperations {
     public AuthOperations(LiveRules rules, Tokens tokens, LongFunction<ResponseHeader> headers) {
         this.rules = rules;
         this.headers = headers;
-        this.power = new Switch(rules, tokens);
+        this.authSwitch = new AuthSwitch(rules, tokens);
         this.users = new Users(rules, tokens);
         this.roles = new Roles(rules);
     }
@@ -48,7 +48,7 @@ public final class AuthOperations {
      * Returns true if a field of {@code InternalRaftRequest} is an Auth operation. Avoids protobuf's descriptors:
      * building them takes 100 ms, which would stall all writes at the first login.
      */
-    public static boolean isOne(int operation) {
+    public static boolean isAuthOperation(int operation) {
         return switch (operation) {
             case InternalRaftRequest.AUTH_ENABLE_FIELD_NUMBER,
                     InternalRaftRequest.AUTH_DISABLE_FIELD_NUMBER,
@@ -87,9 +87,9 @@ public final class AuthOperations {
         }
         ResponseHeader header = headers.apply(txn.revision());
         return switch (operation) {
-            case InternalRaftRequest.AUTH_ENABLE_FIELD_NUMBER -> power.enable(txn, header);
-            case InternalRaftRequest.AUTH_DISABLE_FIELD_NUMBER -> power.disable(txn, header);
-            case InternalRaftRequest.AUTH_STATUS_FIELD_NUMBER -> power.status(header);
+            case InternalRaftRequest.AUTH_ENABLE_FIELD_NUMBER -> authSwitch.enable(txn, header);
+            case InternalRaftRequest.AUTH_DISABLE_FIELD_NUMBER -> authSwitch.disable(txn, header);
+            case InternalRaftRequest.AUTH_STATUS_FIELD_NUMBER -> authSwitch.status(header);
             case InternalRaftRequest.AUTHENTICATE_FIELD_NUMBER ->
                 users.authenticate(txn, InternalAuthenticateRequest.parseFrom(request), index, header);
             case InternalRaftRequest.AUTH_USER_ADD_FIELD_NUMBER ->

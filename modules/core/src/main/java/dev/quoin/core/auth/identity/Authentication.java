@@ -24,13 +24,13 @@ public final class Authentication implements Callers {
     private static final String TOKEN = "token";
     private static final String AUTHORIZATION = "authorization";
     /** The header that marks calls from the gateway. Their certificate is the gateway's, not the client's. */
-    private static final String BY_GATEWAY = "grpcgateway-accept";
+    private static final String GATEWAY_HEADER = "grpcgateway-accept";
     /** The path prefix of the health and reflection services, which need no authentication. */
-    private static final String OF_GRPC = "/grpc.";
+    private static final String GRPC_PREFIX = "/grpc.";
 
     private final LiveRules rules;
     private final Tokens tokens;
-    private final ProviderTokens others = new ProviderTokens();
+    private final ProviderTokens providerTokens = new ProviderTokens();
     private volatile Caller root = Caller.ANONYMOUS;
 
     /** Creates an authenticator that uses the given rules and tokens. */
@@ -52,19 +52,19 @@ public final class Authentication implements Callers {
     @Override
     public Caller of(Call call) {
         Rules now = rules.now();
-        if (!now.enabled() || isEverybodys(call.method())) {
+        if (!now.enabled() || isPublicMethod(call.method())) {
             return Caller.ANONYMOUS;
         }
         String token = token(call);
         if (token == null) {
             return byCertificate(call, now);
         }
-        Caller caller = others.find(call, token, now.revision());
+        Caller caller = providerTokens.find(call, token, now.revision());
         if (caller == null) {
-            caller = tokens.recognise(token, now.revision());
+            caller = tokens.validate(token, now.revision());
         }
         if (caller == null) {
-            caller = others.ask(call, token, now.revision());
+            caller = providerTokens.query(call, token, now.revision());
         }
         if (caller == null) {
             throw new RequestException(EtcdError.INVALID_AUTH_TOKEN);
@@ -73,8 +73,8 @@ public final class Authentication implements Callers {
     }
 
     /** Returns true if a method needs no credentials. A client with an expired token must be able to log in. */
-    private static boolean isEverybodys(String method) {
-        return method.startsWith(OF_GRPC) || method.equals(EtcdMethods.AUTHENTICATE.path());
+    private static boolean isPublicMethod(String method) {
+        return method.startsWith(GRPC_PREFIX) || method.equals(EtcdMethods.AUTHENTICATE.path());
     }
 
     private static @Nullable String token(Call call) {
@@ -87,7 +87,7 @@ public final class Authentication implements Callers {
 
     private static Caller byCertificate(Call call, Rules now) {
         Identity identity = call.identity();
-        return identity.isKnown() && call.header(BY_GATEWAY) == null
+        return identity.isKnown() && call.header(GATEWAY_HEADER) == null
                 ? Caller.of(identity.name(), now.revision())
                 : Caller.ANONYMOUS;
     }
@@ -95,9 +95,9 @@ public final class Authentication implements Callers {
     /**
      * Returns the index that this member must apply before it can check the call's token, or 0 if it can check it now.
      */
-    long knownFrom(Call call) {
+    long requiredIndex(Call call) {
         String token = isOn() ? token(call) : null;
-        long from = token == null ? 0 : tokens.knownFrom(token);
+        long from = token == null ? 0 : tokens.requiredIndex(token);
         // A provider's token may look like a simple token.
         return from == 0 || call.identity().isByToken() ? 0 : from;
     }

@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  * is bounded. Thread-safe; never blocks.
  */
 final class ProviderTokens {
-    private static final int PLACES = 1 << 10;
+    private static final int SLOTS = 1 << 10;
     /** Longer tokens are not cached. */
     private static final int MAX_LENGTH = 4 << 10;
 
-    private final AtomicReferenceArray<@Nullable Entry> places = new AtomicReferenceArray<>(PLACES);
+    private final AtomicReferenceArray<@Nullable Entry> slots = new AtomicReferenceArray<>(SLOTS);
 
     private record Entry(String token, Caller caller) {}
 
     /** Returns the caller for a cached provider token, or null if the token is not cached or has expired. */
     @Nullable
     Caller find(Call call, String token, long revision) {
-        Entry entry = places.get(place(token));
+        Entry entry = slots.get(slot(token));
         if (entry == null || !entry.token.equals(token)) {
             return null;
         }
@@ -33,25 +33,25 @@ final class ProviderTokens {
                         && known.authRevision() == revision
                         && known.username().equals(identity.name())
                 ? known
-                : ask(call, token, revision);
+                : query(call, token, revision);
     }
 
     /** Returns the caller that the provider reports for a token, or null if the provider does not accept it. */
     @Nullable
-    Caller ask(Call call, String token, long revision) {
+    Caller query(Call call, String token, long revision) {
         Identity identity = call.identity();
         if (!identity.isByToken()) {
             return null;
         }
-        Caller caller = Caller.vouchedFor(identity.name(), revision);
+        Caller caller = Caller.fromProvider(identity.name(), revision);
         if (token.length() <= MAX_LENGTH) {
-            places.set(place(token), new Entry(token, caller));
+            slots.set(slot(token), new Entry(token, caller));
         }
         return caller;
     }
 
-    private static int place(String token) {
+    private static int slot(String token) {
         int hash = token.hashCode();
-        return (hash ^ (hash >>> 16)) & (PLACES - 1);
+        return (hash ^ (hash >>> 16)) & (SLOTS - 1);
     }
 }

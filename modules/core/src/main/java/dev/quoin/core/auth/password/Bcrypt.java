@@ -17,11 +17,11 @@ final class Bcrypt {
     static final int MAX_BYTES = 72;
 
     private static final int SALT_BYTES = 16;
-    private static final String NOBODYS_SALT_AND_HASH = "N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy";
+    private static final String DUMMY_SALT_AND_HASH = "N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy";
 
     private final RandomGenerator random;
     private final int cost;
-    private final byte[] nobodysHash;
+    private final byte[] dummyHash;
 
     /**
      * Creates a hasher.
@@ -32,7 +32,7 @@ final class Bcrypt {
     Bcrypt(RandomGenerator random, int cost) {
         this.random = random;
         this.cost = cost;
-        this.nobodysHash = "$2a$%02d$%s".formatted(cost, NOBODYS_SALT_AND_HASH).getBytes(US_ASCII);
+        this.dummyHash = "$2a$%02d$%s".formatted(cost, DUMMY_SALT_AND_HASH).getBytes(US_ASCII);
     }
 
     /** Hashes a password of at most {@link #MAX_BYTES}. */
@@ -55,7 +55,7 @@ final class Bcrypt {
     }
 
     /** Runs a dummy check, so that the response time does not reveal whether a user exists. */
-    void pretend(String password) {
-        matches(nobodysHash, password);
+    void dummyCheck(String password) {
+        matches(dummyHash, password);
     }
 }

@@ -21,7 +21,7 @@ public final class Passwords implements AutoCloseable {
 
     private final Bcrypt bcrypt;
     private final List<Agent> agents = new ArrayList<>();
-    private final AtomicInteger turn = new AtomicInteger();
+    private final AtomicInteger nextAgent = new AtomicInteger();
 
     /**
      * Starts the threads.
@@ -74,7 +74,7 @@ public final class Passwords implements AutoCloseable {
 
     private boolean matches(byte @Nullable [] hash, String password) {
         if (hash == null) {
-            bcrypt.pretend(password);
+            bcrypt.dummyCheck(password);
             return false;
         }
         return bcrypt.matches(hash, password);
@@ -82,7 +82,7 @@ public final class Passwords implements AutoCloseable {
 
     /** Runs another slow task, such as signing, on the password threads. Returns false if the queues are full. */
     public boolean offer(Runnable task) {
-        int first = turn.getAndIncrement();
+        int first = nextAgent.getAndIncrement();
         for (int i = 0; i < agents.size(); i++) {
             if (agents.get(Math.floorMod(first + i, agents.size())).offer(task)) {
                 return true;

@@ -59,7 +59,7 @@ public final class Access {
         if (caller.authRevision() == 0) {
             throw new RequestException(EtcdError.USER_EMPTY);
         }
-        if (caller.isVouchedFor() && rules.grants(caller.username()) == null) {
+        if (caller.isFromProvider() && rules.grants(caller.username()) == null) {
             throw unknown(EtcdError.PERMISSION_DENIED);
         }
     }
@@ -133,12 +133,12 @@ public final class Access {
      * Returns the error for a caller that is not a user of this cluster. If a provider authenticated the caller, the
      * message says that the token is valid and names the missing user. All other callers get etcd's error.
      */
-    private RequestException unknown(EtcdError usual) {
-        return caller.isVouchedFor()
+    private RequestException unknown(EtcdError defaultError) {
+        return caller.isFromProvider()
                 ? new RequestException(
                         EtcdError.PERMISSION_DENIED,
                         EtcdError.PERMISSION_DENIED.text() + ": the token is valid, but there is no user \""
                                 + caller.username() + "\"")
-                : new RequestException(usual);
+                : new RequestException(defaultError);
     }
 }

@@ -29,7 +29,7 @@ final class JwtTokens implements Tokens {
 
     private final Clock clock;
     private final JwtOptions options;
-    private final CheckedTokens checked = new CheckedTokens();
+    private final VerifiedTokenCache checked = new VerifiedTokenCache();
     private final KeyFiles keys;
 
     private JwtTokens(Host host, JwtOptions options) {
@@ -43,12 +43,12 @@ final class JwtTokens implements Tokens {
     }
 
     @Override
-    public String draw() {
+    public String generateRandomPart() {
         return "";
     }
 
     @Override
-    public String assign(String user, String drawn, long index) {
+    public String assign(String user, String randomPart, long index) {
         return "";
     }
 
@@ -74,11 +74,11 @@ final class JwtTokens implements Tokens {
     }
 
     @Override
-    public @Nullable Caller recognise(String token, long revision) {
+    public @Nullable Caller validate(String token, long revision) {
         long now = clock.wallMillis() / 1000;
         SigningKeys with = keys.now();
-        Checked known = checked.find(token);
-        if (known == null || known.with() != with) {
+        VerifiedToken known = checked.find(token);
+        if (known == null || known.keys() != with) {
             known = check(token, with);
             if (known == null) {
                 return null;
@@ -88,7 +88,7 @@ final class JwtTokens implements Tokens {
         return known.begin() <= now && now < known.end() ? known.caller() : null;
     }
 
-    private @Nullable Checked check(String token, SigningKeys with) {
+    private @Nullable VerifiedToken check(String token, SigningKeys with) {
         try {
             JWSObject parsed = JWSObject.parse(token);
             if (!parsed.getHeader().getAlgorithm().equals(keys.method())
@@ -96,17 +96,17 @@ final class JwtTokens implements Tokens {
                 return null;
             }
             Map<String, Object> claims = parsed.getPayload().toJSONObject();
-            return claims == null ? null : said(claims, with);
+            return claims == null ? null : fromClaims(claims, with);
         } catch (ParseException | JOSEException | IllegalArgumentException | IllegalStateException e) {
             LOG.debug("invalid token: {}", e.getMessage());
             return null;
         }
     }
 
-    private static @Nullable Checked said(Map<String, Object> claims, SigningKeys with) {
+    private static @Nullable VerifiedToken fromClaims(Map<String, Object> claims, SigningKeys with) {
         if (claims.get(USER) instanceof String user && claims.get(REVISION) instanceof Number revision) {
             Caller caller = Caller.of(user, revision.longValue());
-            return new Checked(caller, second(claims, BEGIN, 0), second(claims, END, Long.MAX_VALUE), with);
+            return new VerifiedToken(caller, second(claims, BEGIN, 0), second(claims, END, Long.MAX_VALUE), with);
         }
         return null;
     }
@@ -123,7 +123,7 @@ final class JwtTokens implements Tokens {
     }
 
     @Override
-    public long knownFrom(String token) {
+    public long requiredIndex(String token) {
         return 0;
     }
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class KeyFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KeyFiles.class);
-    private static final long LOOK_NANOS = 10_000_000_000L;
+    private static final long POLL_NANOS = 10_000_000_000L;
     private static final int MAX_BYTES = 1 << 20;
 
     private final Disk disk;
@@ -48,7 +48,7 @@ final class KeyFiles implements AutoCloseable {
                     + options.publicKey() + ", priv-key " + options.privateKey() + "): " + e.getMessage());
         }
         this.reader = host.startAgent("auth-keys", 16, () -> {});
-        reader.schedule(LOOK_NANOS, this::look);
+        reader.schedule(POLL_NANOS, this::poll);
     }
 
     SigningKeys now() {
@@ -59,7 +59,7 @@ final class KeyFiles implements AutoCloseable {
         return options.algorithm();
     }
 
-    private void look() {
+    private void poll() {
         try {
             byte[] newPublic = content(options.publicKey());
             byte[] newPrivate = content(options.privateKey());
@@ -69,7 +69,7 @@ final class KeyFiles implements AutoCloseable {
         } catch (IOException e) {
             LOG.warn("cannot read the --auth-token key files; keeping the previous keys: {}", e.getMessage());
         }
-        reader.schedule(LOOK_NANOS, this::look);
+        reader.schedule(POLL_NANOS, this::poll);
     }
 
     /**

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** Disables tokens. Users are identified only by certificates, and every login fails. */
 final class NoTokens implements Tokens {
     @Override
-    public String draw() {
+    public String generateRandomPart() {
         return "";
     }
 
     @Override
-    public String assign(String user, String drawn, long index) {
+    public String assign(String user, String randomPart, long index) {
         throw new RequestException(EtcdError.AUTH_FAILED);
     }
 
@@ -23,12 +23,12 @@ final class NoTokens implements Tokens {
     }
 
     @Override
-    public @Nullable Caller recognise(String token, long revision) {
+    public @Nullable Caller validate(String token, long revision) {
         return null;
     }
 
     @Override
-    public long knownFrom(String token) {
+    public long requiredIndex(String token) {
         return 0;
     }
 

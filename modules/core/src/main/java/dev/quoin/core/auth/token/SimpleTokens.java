@@ -47,20 +47,20 @@ final class SimpleTokens implements Tokens {
 
     /** Generates the random part of a token. Fails if there are too many live tokens. */
     @Override
-    public String draw() {
+    public String generateRandomPart() {
         if (tokens.size() >= MAX_TOKENS) {
             throw new RequestException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
-        StringBuilder drawn = new StringBuilder(LENGTH);
+        StringBuilder randomPart = new StringBuilder(LENGTH);
         for (int i = 0; i < LENGTH; i++) {
-            drawn.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
+            randomPart.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
         }
-        return drawn.toString();
+        return randomPart.toString();
     }
 
     @Override
-    public String assign(String user, String drawn, long index) {
-        String token = drawn + "." + Long.toUnsignedString(index);
+    public String assign(String user, String randomPart, long index) {
+        String token = randomPart + "." + Long.toUnsignedString(index);
         if (on) {
             tokens.put(token, new Held(user, clock.nanoTime() + ttlNanos));
         }
@@ -74,7 +74,7 @@ final class SimpleTokens implements Tokens {
 
     /** Looks up a token and renews its TTL. */
     @Override
-    public @Nullable Caller recognise(String token, long revision) {
+    public @Nullable Caller validate(String token, long revision) {
         Held held = tokens.get(token);
         if (held == null) {
             return null;
@@ -88,7 +88,7 @@ final class SimpleTokens implements Tokens {
     }
 
     @Override
-    public long knownFrom(String token) {
+    public long requiredIndex(String token) {
         int dot = token.indexOf('.');
         if (dot < 0 || tokens.containsKey(token)) {
             return 0;

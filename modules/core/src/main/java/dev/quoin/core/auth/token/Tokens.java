@@ -10,16 +10,16 @@ public interface Tokens extends AutoCloseable {
      *
      * @return the value from which every member derives the token, or empty if the token type needs none
      */
-    String draw();
+    String generateRandomPart();
 
     /**
      * Applies a login. Called by the apply thread.
      *
-     * @param drawn the value from {@link #draw}
+     * @param randomPart the value from {@link #generateRandomPart}
      * @param index the log index of the entry
      * @return the token, or empty if only the responding member creates it, with {@link #sign}
      */
-    String assign(String user, String drawn, long index);
+    String assign(String user, String randomPart, long index);
 
     /**
      * Creates the token for a response if {@link #assign} returned none. Can be slow; do not call it on an event loop.
@@ -35,10 +35,10 @@ public interface Tokens extends AutoCloseable {
      * @return the token's user, or null if the token is invalid
      */
     @Nullable
-    Caller recognise(String token, long revision);
+    Caller validate(String token, long revision);
 
     /** Returns the log index that this member must apply before it can validate a token, or 0 if it can do so now. */
-    long knownFrom(String token);
+    long requiredIndex(String token);
 
     /** Called by the apply thread when authentication is enabled. */
     void enabled();

@@ -179,12 +179,12 @@ final class AuthFixture {
     }
 
     @Nullable
-    EtcdError logIn(String user, String drawn) {
+    EtcdError logIn(String user, String randomPart) {
         return apply(
                 InternalRaftRequest.AUTHENTICATE_FIELD_NUMBER,
                 InternalAuthenticateRequest.newBuilder()
                         .setName(user)
-                        .setSimpleToken(drawn)
+                        .setSimpleToken(randomPart)
                         .build(),
                 Caller.ANONYMOUS);
     }

@@ -18,7 +18,7 @@ class AuthOperationsTest {
                 .sorted()
                 .toList();
         assertThat(IntStream.range(0, 2000)
-                        .filter(AuthOperations::isOne)
+                        .filter(AuthOperations::isAuthOperation)
                         .boxed()
                         .toList())
                 .isNotEmpty()

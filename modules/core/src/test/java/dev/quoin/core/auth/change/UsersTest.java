@@ -91,13 +91,13 @@ class UsersTest {
         assertThat(auth.logIn("u", "first")).isNull();
         String token = auth.response(AuthenticateResponse.parser()).getToken();
         assertThat(token).isEqualTo("first." + auth.index());
-        assertThat(auth.tokens.recognise(token, 9)).isEqualTo(Caller.of("u", 9));
+        assertThat(auth.tokens.validate(token, 9)).isEqualTo(Caller.of("u", 9));
         assertThat(changePassword("u")).isNull();
-        assertThat(auth.tokens.recognise(token, 9)).isNull();
+        assertThat(auth.tokens.validate(token, 9)).isNull();
         auth.logIn("u", "second");
         token = auth.response(AuthenticateResponse.parser()).getToken();
         assertThat(delete("u")).isNull();
-        assertThat(auth.tokens.recognise(token, 9)).isNull();
+        assertThat(auth.tokens.validate(token, 9)).isNull();
         assertThat(auth.user("u")).isNull();
     }
 

@@ -73,7 +73,7 @@ class AuthenticationTest {
 
     @Test
     void acceptsOwnTokensAlongsideProviderTokens() {
-        String ours = tokens.assign("bob", tokens.draw(), 7);
+        String ours = tokens.assign("bob", tokens.generateRandomPart(), 7);
         authentication.of(call("token", "theirs", ALICE));
         assertThat(authentication.of(call("token", ours, Identity.anonymous()))).isEqualTo(Caller.of("bob", 3));
         assertThat(authentication.of(call("authorization", "bearer " + ours, Identity.anonymous())))
@@ -113,8 +113,8 @@ class AuthenticationTest {
     /** Otherwise the token would be mistaken for one whose login this member has not applied yet. */
     @Test
     void doesNotDelayProviderTokenThatResemblesSimpleToken() {
-        assertThat(authentication.knownFrom(call("token", "abc.99", ALICE))).isZero();
-        assertThat(authentication.knownFrom(call("token", "abc.99", Identity.anonymous())))
+        assertThat(authentication.requiredIndex(call("token", "abc.99", ALICE))).isZero();
+        assertThat(authentication.requiredIndex(call("token", "abc.99", Identity.anonymous())))
                 .isEqualTo(99);
     }
 }

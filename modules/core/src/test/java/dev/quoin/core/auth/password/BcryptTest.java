@@ -49,7 +49,7 @@ class BcryptTest {
         assertThat(matches("$2a$00$" + "x".repeat(53), "x")).isFalse();
         assertThat(matches("$2a$04$" + "\0".repeat(53), "x")).isFalse();
         assertThat(matches("$2a$xx$" + "x".repeat(53), "x")).isFalse();
-        bcrypt.pretend("x");
+        bcrypt.dummyCheck("x");
     }
 
     private boolean matches(String hash, String password) {

@@ -48,22 +48,22 @@ class JwtTokensTest {
         Tokens checks = open("sign-method=" + method + ",pub-key=pub");
         String token = signs.sign("u", 42);
         for (Tokens member : List.of(signs, checks, checks)) {
-            assertThat(member.recognise(token, 99)).isEqualTo(Caller.of("u", 42));
+            assertThat(member.validate(token, 99)).isEqualTo(Caller.of("u", 42));
         }
-        assertThat(checks.recognise(token.substring(0, token.length() - 8) + "AAAAAAAA", 99))
+        assertThat(checks.validate(token.substring(0, token.length() - 8) + "AAAAAAAA", 99))
                 .isNull();
         assertThatThrownBy(() -> checks.sign("u", 1))
                 .isInstanceOf(TokenException.class)
                 .hasMessage("auth: token signing attempted with verify-only key");
         host.simulation().runFor(Duration.ofSeconds(62));
-        assertThat(checks.recognise(token, 99)).as("after expiry").isNull();
+        assertThat(checks.validate(token, 99)).as("after expiry").isNull();
     }
 
     @Test
     void signsAndVerifiesWithSharedSecret() throws Exception {
         write("priv", "0123456789abcdef0123456789abcdef");
         Tokens tokens = open("sign-method=HS256,priv-key=priv");
-        assertThat(tokens.recognise(tokens.sign("u", 3), 9)).isEqualTo(Caller.of("u", 3));
+        assertThat(tokens.validate(tokens.sign("u", 3), 9)).isEqualTo(Caller.of("u", 3));
     }
 
     @ParameterizedTest
@@ -72,8 +72,8 @@ class JwtTokensTest {
         write("priv", privatePem(pair(method)));
         Tokens tokens = open("sign-method=" + method + ",priv-key=priv");
         String token = tokens.sign("u", 3);
-        assertThat(tokens.recognise(token, 9)).isEqualTo(Caller.of("u", 3));
-        assertThat(tokens.recognise(token.substring(0, token.length() - 8) + "AAAAAAAA", 9))
+        assertThat(tokens.validate(token, 9)).isEqualTo(Caller.of("u", 3));
+        assertThat(tokens.validate(token.substring(0, token.length() - 8) + "AAAAAAAA", 9))
                 .isNull();
     }
 
@@ -81,12 +81,12 @@ class JwtTokensTest {
     void readsLegacyKeyFormats() throws Exception {
         write("priv", SEC1);
         Tokens curve = open("sign-method=ES256,priv-key=priv");
-        assertThat(curve.recognise(curve.sign("u", 3), 9)).isEqualTo(Caller.of("u", 3));
+        assertThat(curve.validate(curve.sign("u", 3), 9)).isEqualTo(Caller.of("u", 3));
         byte[] pkcs8 = pair("RS256").getPrivate().getEncoded();
         // A 2048-bit PKCS #8 key contains its PKCS #1 key from offset 26 on.
         write("rsa", pem("RSA PRIVATE KEY", Arrays.copyOfRange(pkcs8, 26, pkcs8.length)));
         Tokens rsa = open("sign-method=PS256,priv-key=rsa");
-        assertThat(rsa.recognise(rsa.sign("u", 3), 9)).isEqualTo(Caller.of("u", 3));
+        assertThat(rsa.validate(rsa.sign("u", 3), 9)).isEqualTo(Caller.of("u", 3));
     }
 
     @Test
@@ -96,18 +96,18 @@ class JwtTokensTest {
         write("pub", publicPem(first));
         Tokens tokens = open("sign-method=ES256,pub-key=pub,priv-key=priv");
         String old = tokens.sign("u", 1);
-        assertThat(tokens.recognise(old, 1)).isNotNull();
+        assertThat(tokens.validate(old, 1)).isNotNull();
         KeyPair second = pair("ES256");
         write("priv", privatePem(second));
         host.simulation().runFor(LOOK);
-        assertThat(tokens.recognise(old, 1)).as("only one of the two key files has changed").isNotNull();
+        assertThat(tokens.validate(old, 1)).as("only one of the two key files has changed").isNotNull();
         write("pub", publicPem(second));
         host.simulation().runFor(LOOK);
-        assertThat(tokens.recognise(old, 1)).as("signed by the old key").isNull();
-        assertThat(tokens.recognise(tokens.sign("u", 1), 1)).isNotNull();
+        assertThat(tokens.validate(old, 1)).as("signed by the old key").isNull();
+        assertThat(tokens.validate(tokens.sign("u", 1), 1)).isNotNull();
         write("pub", "rubbish");
         host.simulation().runFor(LOOK);
-        assertThat(tokens.recognise(tokens.sign("u", 1), 1)).isNotNull();
+        assertThat(tokens.validate(tokens.sign("u", 1), 1)).isNotNull();
     }
 
     @Test
@@ -125,16 +125,16 @@ class JwtTokensTest {
         host.simulation().runFor(LOOK);
         String young = signs.sign("u", 2);
         for (Tokens member : List.of(signs, checks)) {
-            assertThat(member.recognise(old, 1)).isEqualTo(Caller.of("u", 1));
-            assertThat(member.recognise(young, 1)).isEqualTo(Caller.of("u", 2));
+            assertThat(member.validate(old, 1)).isEqualTo(Caller.of("u", 1));
+            assertThat(member.validate(young, 1)).isEqualTo(Caller.of("u", 2));
         }
         write("pub", publicPem(second));
         host.simulation().runFor(LOOK);
         for (Tokens member : List.of(signs, checks)) {
-            assertThat(member.recognise(old, 1))
+            assertThat(member.validate(old, 1))
                     .as("signed by a key that is not listed")
                     .isNull();
-            assertThat(member.recognise(young, 1)).isNotNull();
+            assertThat(member.validate(young, 1)).isNotNull();
         }
     }
 
@@ -159,7 +159,7 @@ class JwtTokensTest {
         write("priv", privatePem(pair("EdDSA")));
         Tokens tokens = open("sign-method=EdDSA,priv-key=priv");
         for (String token : List.of("", ".", "..", "a.b.c", "abcdefghijklmnop.12", "e30.e30.", "e30.e30.e30")) {
-            assertThat(tokens.recognise(token, 1)).as(token).isNull();
+            assertThat(tokens.validate(token, 1)).as(token).isNull();
         }
     }
 

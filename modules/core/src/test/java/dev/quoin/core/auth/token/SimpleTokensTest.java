@@ -17,41 +17,41 @@ class SimpleTokensTest {
 
     @Test
     void aTokenIsSixteenLettersAndTheIndexOfItsLogin() {
-        String drawn = tokens.draw();
-        assertThat(drawn).matches("[a-zA-Z]{16}").isNotEqualTo(tokens.draw());
-        assertThat(tokens.assign("u", drawn, 12)).isEqualTo(drawn + ".12");
+        String randomPart = tokens.generateRandomPart();
+        assertThat(randomPart).matches("[a-zA-Z]{16}").isNotEqualTo(tokens.generateRandomPart());
+        assertThat(tokens.assign("u", randomPart, 12)).isEqualTo(randomPart + ".12");
     }
 
     @Test
     void useRenewsTokenTtl() {
-        String token = tokens.assign("u", tokens.draw(), 12);
+        String token = tokens.assign("u", tokens.generateRandomPart(), 12);
         for (int i = 0; i < 5; i++) {
             host.simulation().runFor(Duration.ofSeconds(9));
-            assertThat(tokens.recognise(token, i)).isEqualTo(Caller.of("u", i));
+            assertThat(tokens.validate(token, i)).isEqualTo(Caller.of("u", i));
         }
         host.simulation().runFor(Duration.ofSeconds(11));
-        assertThat(tokens.recognise(token, 1)).isNull();
+        assertThat(tokens.validate(token, 1)).isNull();
     }
 
     @Test
     void disablingAuthenticationInvalidatesAllTokens() {
-        String token = tokens.assign("u", tokens.draw(), 12);
+        String token = tokens.assign("u", tokens.generateRandomPart(), 12);
         tokens.disabled();
-        assertThat(tokens.recognise(token, 1)).isNull();
-        assertThat(tokens.recognise(tokens.assign("u", "x", 13), 1)).isNull();
+        assertThat(tokens.validate(token, 1)).isNull();
+        assertThat(tokens.validate(tokens.assign("u", "x", 13), 1)).isNull();
         tokens.enabled();
-        assertThat(tokens.recognise(token, 1)).isNull();
-        assertThat(tokens.recognise(tokens.assign("u", "x", 14), 1)).isNotNull();
+        assertThat(tokens.validate(token, 1)).isNull();
+        assertThat(tokens.validate(tokens.assign("u", "x", 14), 1)).isNotNull();
     }
 
     @Test
     void readsRequiredIndexFromUnknownToken() {
-        assertThat(tokens.knownFrom("abc.77")).isEqualTo(77);
-        assertThat(tokens.knownFrom("abc")).isZero();
-        assertThat(tokens.knownFrom("abc.x")).isZero();
-        assertThat(tokens.knownFrom("")).isZero();
-        assertThat(tokens.knownFrom("abc.")).isZero();
-        assertThat(tokens.knownFrom(tokens.assign("u", "abc", 12))).isZero();
+        assertThat(tokens.requiredIndex("abc.77")).isEqualTo(77);
+        assertThat(tokens.requiredIndex("abc")).isZero();
+        assertThat(tokens.requiredIndex("abc.x")).isZero();
+        assertThat(tokens.requiredIndex("")).isZero();
+        assertThat(tokens.requiredIndex("abc.")).isZero();
+        assertThat(tokens.requiredIndex(tokens.assign("u", "abc", 12))).isZero();
     }
 
     @Test
@@ -59,7 +59,7 @@ class SimpleTokensTest {
         assertThat(TokenOptions.parse("simple", Duration.ZERO).simpleTtl()).isEqualTo(Duration.ofMinutes(5));
         assertThat(TokenOptions.parse("", Duration.ZERO)
                         .open(host, host.random("x"), true)
-                        .recognise("x.1", 1))
+                        .validate("x.1", 1))
                 .isNull();
         assertRefused(
                 "paper",

@@ -4,7 +4,7 @@ import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.text.GoQuote;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.command.kv.KeyRange;
 import dev.quoin.ctl.run.Run;
@@ -14,7 +14,7 @@ import java.time.Duration;
 
 /** Ensures that a check touches only its own keys, and deletes them afterwards. */
 final class Cleanup {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private Cleanup() {}
 
@@ -23,7 +23,7 @@ final class Cleanup {
      *
      * @param quote the quotation mark to put around the command that the error message suggests
      */
-    static void expectNothing(Run run, Client client, String quote) throws RpcException {
+    static void requireEmptyPrefix(Run run, Client client, String quote) throws RpcException {
         String prefix = run.flags().text("prefix");
         KeyRange range = KeyRange.prefix(prefix);
         RangeRequest request = RangeRequest.newBuilder()
@@ -48,7 +48,7 @@ final class Cleanup {
                 .setKey(range.key())
                 .setRangeEnd(range.end())
                 .build();
-        long revision = client.call(EtcdMethods.KV_DELETE_RANGE, delete, DeleteRangeResponse.class, Limit.in(PATIENCE))
+        long revision = client.call(EtcdMethods.KV_DELETE_RANGE, delete, DeleteRangeResponse.class, Deadline.in(TIMEOUT))
                 .getHeader()
                 .getRevision();
         if (run.flags().on("auto-compact")) {
@@ -57,7 +57,7 @@ final class Cleanup {
                     .setRevision(revision)
                     .setPhysical(true)
                     .build();
-            client.call(EtcdMethods.KV_COMPACT, compact, CompactionResponse.class, Limit.in(PATIENCE));
+            client.call(EtcdMethods.KV_COMPACT, compact, CompactionResponse.class, Deadline.in(TIMEOUT));
             run.out().println("Compacted with revision " + revision);
         }
         if (run.flags().on("auto-defrag")) {
@@ -74,7 +74,7 @@ final class Cleanup {
                     EtcdMethods.MAINTENANCE_DEFRAGMENT,
                     DefragmentRequest.getDefaultInstance(),
                     DefragmentResponse.class,
-                    Limit.in(PATIENCE));
+                    Deadline.in(TIMEOUT));
         }
         run.out().println("Defragmented " + GoQuote.quote(endpoint));
     }

@@ -18,7 +18,7 @@ final class DatascaleCheck {
     static void run(Run run, CheckCommand.Load load) {
         try (Writers writers = new Writers(run, load.clients(), PAIR / 2, PAIR / 2);
                 Progress progress = Progress.countAtTerminal(run.err(), "keys")) {
-            Cleanup.expectNothing(run, writers.first(), "");
+            Cleanup.requireEmptyPrefix(run, writers.first(), "");
             String endpoint = run.config().endpoints().getFirst();
             double before = memory(run, endpoint, "before");
             run.out()
@@ -26,7 +26,7 @@ final class DatascaleCheck {
                             + " bytes per key-value, " + load.clients() + " concurrent clients].");
             run.out().flush();
             AtomicLong given = new AtomicLong();
-            Measured measured = writers.write(() -> {
+            WriteStats measured = writers.write(() -> {
                 long number = given.incrementAndGet();
                 progress.show(Math.min(number, load.keys()), load.keys());
                 return number <= load.keys();
@@ -50,7 +50,7 @@ final class DatascaleCheck {
         return bytes;
     }
 
-    private static void report(Run run, Measured measured, double bytes) {
+    private static void report(Run run, WriteStats measured, double bytes) {
         if (!measured.failures().isEmpty()) {
             run.out().println("FAIL: too many errors");
             measured.failures().forEach((error, times) -> run.out().println("FAIL: ERROR(" + error + ") -> " + times));

@@ -20,10 +20,10 @@ final class Metrics {
     static double value(Run run, String endpoint, String name) {
         boolean secure = Endpoint.of(endpoint).security() == Endpoint.Security.REQUIRED;
         String base = (secure ? "https://" : "http://") + Endpoint.of(endpoint).address();
-        Duration patience = run.flags().duration("command-timeout");
-        try (HttpClient client = client(run, secure, patience)) {
+        Duration timeout = run.flags().duration("command-timeout");
+        try (HttpClient client = client(run, secure, timeout)) {
             HttpRequest request = HttpRequest.newBuilder(URI.create(base + "/metrics"))
-                    .timeout(patience)
+                    .timeout(timeout)
                     .build();
             String body = client.send(request, BodyHandlers.ofString()).body();
             return body.lines()
@@ -45,9 +45,9 @@ final class Metrics {
         return 0;
     }
 
-    private static HttpClient client(Run run, boolean secure, Duration patience) throws TlsException {
+    private static HttpClient client(Run run, boolean secure, Duration timeout) throws TlsException {
         HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(patience);
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout);
         if (secure) {
             builder.sslContext(WebTls.context(run.config().tls()));
         }

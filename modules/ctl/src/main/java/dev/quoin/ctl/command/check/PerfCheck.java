@@ -21,10 +21,10 @@ final class PerfCheck {
     static void run(Run run, CheckCommand.Load load) {
         try (Writers writers = new Writers(run, load.clients(), 256, 1024);
                 Progress progress = Progress.countAtTerminal(run.err(), "writes")) {
-            Cleanup.expectNothing(run, writers.first(), "'");
-            Measured measured = writers.write(new Turns(load.perSecond(), progress)::next);
+            Cleanup.requireEmptyPrefix(run, writers.first(), "'");
+            WriteStats measured = writers.write(new RateLimiter(load.perSecond(), progress)::next);
             Cleanup.after(run, writers.first());
-            if (!judge(run.out(), measured, load)) {
+            if (!evaluate(run.out(), measured, load)) {
                 throw ExitException.silent(ExitCode.ERROR);
             }
         } catch (RpcException e) {
@@ -35,13 +35,13 @@ final class PerfCheck {
     }
 
     /** A rate limiter that admits writes at a fixed rate until all writes of the run are issued. */
-    private static final class Turns {
+    private static final class RateLimiter {
         private final long began = System.nanoTime();
         private final int perSecond;
         private final AtomicLong given = new AtomicLong();
         private final Progress progress;
 
-        Turns(int perSecond, Progress progress) {
+        RateLimiter(int perSecond, Progress progress) {
             this.perSecond = perSecond;
             this.progress = progress;
         }
@@ -64,7 +64,7 @@ final class PerfCheck {
         }
     }
 
-    private static boolean judge(PrintStream out, Measured measured, CheckCommand.Load load) {
+    private static boolean evaluate(PrintStream out, WriteStats measured, CheckCommand.Load load) {
         boolean good = measured.failures().isEmpty();
         if (!good) {
             out.println("FAIL: too many errors");

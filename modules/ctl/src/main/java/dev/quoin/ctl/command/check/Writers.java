@@ -2,7 +2,7 @@ package dev.quoin.ctl.command.check;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.run.Run;
 import dev.quoin.ctl.text.Bytes;
@@ -20,10 +20,10 @@ import java.util.function.Consumer;
 
 /** A set of clients, each with its own connection, that write keys and measure the latency of each write. */
 final class Writers implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final List<Client> clients = new ArrayList<>();
-    private final Measured measured = new Measured();
+    private final WriteStats measured = new WriteStats();
     private final ByteString prefix;
     private final int keySize;
     private final ByteString value;
@@ -42,7 +42,7 @@ final class Writers implements AutoCloseable {
     }
 
     /** Writes from all clients concurrently until {@code turn} returns false. */
-    Measured write(BooleanSupplier turn) throws InterruptedException {
+    WriteStats write(BooleanSupplier turn) throws InterruptedException {
         each(this::connect);
         measured.begin();
         each(client -> writeAll(client, turn));
@@ -64,7 +64,7 @@ final class Writers implements AutoCloseable {
         RangeRequest get =
                 RangeRequest.newBuilder().setKey(prefix).setCountOnly(true).build();
         try {
-            client.call(EtcdMethods.KV_RANGE, get, RangeResponse.class, Limit.in(PATIENCE));
+            client.call(EtcdMethods.KV_RANGE, get, RangeResponse.class, Deadline.in(TIMEOUT));
         } catch (RpcException e) {
             // The writes will report the failure.
         }
@@ -81,7 +81,7 @@ final class Writers implements AutoCloseable {
                     .build();
             long start = System.nanoTime();
             try {
-                client.call(EtcdMethods.KV_PUT, put, PutResponse.class, Limit.in(PATIENCE));
+                client.call(EtcdMethods.KV_PUT, put, PutResponse.class, Deadline.in(TIMEOUT));
                 measured.add(System.nanoTime() - start, "");
             } catch (RpcException e) {
                 measured.add(System.nanoTime() - start, e.text());

@@ -40,17 +40,17 @@ public final class EndpointCommand {
     }
 
     private static void status(Run run) {
-        Asked<StatusResponse> asked = ask(
+        Results<StatusResponse> results = query(
                 run,
                 "status",
                 EtcdMethods.MAINTENANCE_STATUS,
                 StatusRequest.getDefaultInstance(),
                 StatusResponse.class);
-        run.printer().status(asked.answers());
-        if (!run.isEtcdctl() && asked.answers().size() > 1) {
-            Mixture.tell(run, asked.answers());
+        run.printer().status(results.responses());
+        if (!run.isEtcdctl() && results.responses().size() > 1) {
+            MixedClusterNotice.print(run, results.responses());
         }
-        if (!asked.failure().isEmpty()) {
+        if (!results.failure().isEmpty()) {
             throw ExitException.silent(ExitCode.ERROR);
         }
     }
@@ -59,27 +59,27 @@ public final class EndpointCommand {
         HashKVRequest request = HashKVRequest.newBuilder()
                 .setRevision(run.flags().number("rev"))
                 .build();
-        Asked<HashKVResponse> asked = ask(run, "hash", EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class);
-        run.printer().hashKv(asked.answers());
-        if (!asked.failure().isEmpty()) {
-            throw ExitException.of(ExitCode.ERROR, asked.failure());
+        Results<HashKVResponse> results = query(run, "hash", EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class);
+        run.printer().hashKv(results.responses());
+        if (!results.failure().isEmpty()) {
+            throw ExitException.of(ExitCode.ERROR, results.failure());
         }
     }
 
-    private record Asked<R extends Message>(List<AtEndpoint<R>> answers, String failure) {}
+    private record Results<R extends Message>(List<AtEndpoint<R>> responses, String failure) {}
 
-    private static <R extends Message> Asked<R> ask(
-            Run run, String what, EtcdMethods method, Message request, Class<R> answer) {
-        List<AtEndpoint<R>> answers = new ArrayList<>();
+    private static <R extends Message> Results<R> query(
+            Run run, String what, EtcdMethods method, Message request, Class<R> response) {
+        List<AtEndpoint<R>> responses = new ArrayList<>();
         String failure = "";
         for (String endpoint : Members.endpoints(run)) {
             try (Client client = run.open(Members.at(run, endpoint))) {
-                answers.add(new AtEndpoint<>(endpoint, client.call(method, request, answer, run.freshLimit())));
+                responses.add(new AtEndpoint<>(endpoint, client.call(method, request, response, run.freshLimit())));
             } catch (RpcException e) {
                 failure = e.text();
                 run.err().println("Failed to get the " + what + " of endpoint " + endpoint + " (" + failure + ")");
             }
         }
-        return new Asked<>(answers, failure);
+        return new Results<>(responses, failure);
     }
 }

@@ -5,7 +5,7 @@ import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.text.GoDuration;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.client.TlsException;
 import dev.quoin.ctl.print.Printer.Health;
@@ -24,11 +24,11 @@ final class HealthCheck {
 
     static void run(Run run) {
         Queue<Health> found = new ConcurrentLinkedQueue<>();
-        List<Thread> asking = Members.endpoints(run).stream()
+        List<Thread> threads = Members.endpoints(run).stream()
                 .map(endpoint -> Thread.ofVirtual().start(() -> found.add(check(run, endpoint))))
                 .toList();
         try {
-            for (Thread each : asking) {
+            for (Thread each : threads) {
                 each.join();
             }
         } catch (InterruptedException e) {
@@ -42,7 +42,7 @@ final class HealthCheck {
 
     private static Health check(Run run, String endpoint) {
         try (Client client = Client.open(Members.at(run, endpoint))) {
-            return ask(client, endpoint, run.freshLimit());
+            return probe(client, endpoint, run.freshLimit());
         } catch (TlsException e) {
             return new Health(endpoint, false, "", String.valueOf(e.getMessage()));
         } catch (RpcException e) {
@@ -50,7 +50,7 @@ final class HealthCheck {
         }
     }
 
-    private static Health ask(Client client, String endpoint, Limit limit) {
+    private static Health probe(Client client, String endpoint, Deadline limit) {
         long start = System.nanoTime();
         String error = "";
         RangeRequest get = RangeRequest.newBuilder()
@@ -69,7 +69,7 @@ final class HealthCheck {
         return new Health(endpoint, error.isEmpty(), took, error);
     }
 
-    private static String alarms(Client client, Limit limit) {
+    private static String alarms(Client client, Deadline limit) {
         try {
             AlarmResponse alarms = client.call(
                     EtcdMethods.MAINTENANCE_ALARM, AlarmRequest.getDefaultInstance(), AlarmResponse.class, limit);

@@ -6,7 +6,7 @@ import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
@@ -40,7 +40,7 @@ public final class SnapshotCommand {
                     "snapshot must be requested to one selected node, not multiple ["
                             + String.join(" ", run.config().endpoints()) + "]");
         }
-        Limit limit = run.flags().isGiven("command-timeout") ? run.limit() : Limit.none();
+        Deadline limit = run.flags().isGiven("command-timeout") ? run.limit() : Deadline.none();
         String path = run.arguments().word(0);
         try (Client client = run.open()) {
             String version =

@@ -1,9 +1,9 @@
 package dev.quoin.ctl.command.cluster;
 
 import dev.quoin.cli.print.Progress;
-import dev.quoin.ctl.client.Answers;
+import dev.quoin.ctl.client.ResponseStream;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.text.Reason;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -30,7 +30,7 @@ final class SnapshotFile {
 
     /** Receives the chunks of a snapshot. */
     private interface Target {
-        void write(ByteBuffer piece) throws IOException;
+        void write(ByteBuffer chunk) throws IOException;
     }
 
     /**
@@ -38,7 +38,7 @@ final class SnapshotFile {
      *
      * @param keyFile the file with the encryption key, or an empty string to save the snapshot unencrypted
      */
-    static String save(Client client, String path, String keyFile, Limit limit) throws IOException, RpcException {
+    static String save(Client client, String path, String keyFile, Deadline limit) throws IOException, RpcException {
         Path part = Path.of(path + ".part");
         try {
             String version = receive(client, part, keyFile, limit);
@@ -61,7 +61,7 @@ final class SnapshotFile {
     }
 
     @SuppressWarnings("ClosingStandardOutputStreams") // Closing a Progress does not close its stream.
-    private static String receive(Client client, Path part, String keyFile, Limit limit)
+    private static String receive(Client client, Path part, String keyFile, Deadline limit)
             throws IOException, RpcException {
         String version = "";
         try (FileChannel file = FileChannel.open(
@@ -73,20 +73,20 @@ final class SnapshotFile {
                         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
                 Progress progress = Progress.bytesAtTerminal(System.err, "snapshot")) {
             SealedOutput sealed = keyFile.isEmpty() ? null : SealedOutput.begin(file, Path.of(keyFile));
-            Target target = sealed == null ? piece -> writeAll(part, file, piece) : sealed::write;
+            Target target = sealed == null ? chunk -> writeAll(part, file, chunk) : sealed::write;
             long size = 0;
-            Answers<SnapshotResponse> pieces = client.stream(
+            ResponseStream<SnapshotResponse> chunks = client.stream(
                     EtcdMethods.MAINTENANCE_SNAPSHOT,
                     SnapshotRequest.getDefaultInstance(),
                     SnapshotResponse.class,
                     limit);
-            for (SnapshotResponse piece = pieces.next(); piece != null; piece = pieces.next()) {
-                version = version.isEmpty() ? piece.getVersion() : version;
-                for (ByteBuffer buffer : piece.getBlob().asReadOnlyByteBufferList()) {
+            for (SnapshotResponse chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+                version = version.isEmpty() ? chunk.getVersion() : version;
+                for (ByteBuffer buffer : chunk.getBlob().asReadOnlyByteBufferList()) {
                     target.write(buffer);
                 }
-                size += piece.getBlob().size();
-                progress.show(size, size + piece.getRemainingBytes());
+                size += chunk.getBlob().size();
+                progress.show(size, size + chunk.getRemainingBytes());
             }
             if (size % BLOCK != CHECKSUM) {
                 throw new IOException("sha256 checksum not found [bytes: " + size + "]");
@@ -99,10 +99,10 @@ final class SnapshotFile {
         return version;
     }
 
-    private static void writeAll(Path name, FileChannel file, ByteBuffer piece) throws IOException {
+    private static void writeAll(Path name, FileChannel file, ByteBuffer chunk) throws IOException {
         try {
-            while (piece.hasRemaining()) {
-                file.write(piece);
+            while (chunk.hasRemaining()) {
+                file.write(chunk);
             }
         } catch (IOException e) {
             throw new IOException("write " + name + ": " + Reason.ofSystem(e), e);

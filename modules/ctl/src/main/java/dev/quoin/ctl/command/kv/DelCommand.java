@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The {@code del} command, which deletes keys. */
 public final class DelCommand {
-    private static final long SECONDS_TO_THINK = 2;
+    private static final long DELAY_SECONDS = 2;
 
     private DelCommand() {}
 
@@ -45,7 +45,7 @@ public final class DelCommand {
         KeyRange.exclude(arguments, "prefix", "from-key");
         KeyRange range = KeyRange.of(arguments);
         if (arguments.count() > 1 && !arguments.flags().on("range")) {
-            letThink(arguments);
+            warnAndDelay(arguments);
         }
         return DeleteRangeRequest.newBuilder()
                 .setKey(range.key())
@@ -54,12 +54,12 @@ public final class DelCommand {
                 .build();
     }
 
-    private static void letThink(Arguments arguments) {
+    private static void warnAndDelay(Arguments arguments) {
         System.err.println("Warning: Keys between " + GoQuote.quote(arguments.word(0)) + " and "
                 + GoQuote.quote(arguments.word(1)) + " will be deleted. Please interrupt the command within next "
-                + SECONDS_TO_THINK + " seconds to cancel. You can provide `--range` flag to avoid the delay.");
+                + DELAY_SECONDS + " seconds to cancel. You can provide `--range` flag to avoid the delay.");
         try {
-            TimeUnit.SECONDS.sleep(SECONDS_TO_THINK);
+            TimeUnit.SECONDS.sleep(DELAY_SECONDS);
         } catch (InterruptedException e) {
             throw ExitException.silent(ExitCode.ERROR);
         }

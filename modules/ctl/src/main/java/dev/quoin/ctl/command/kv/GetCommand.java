@@ -5,7 +5,7 @@ import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
-import dev.quoin.ctl.client.Answers;
+import dev.quoin.ctl.client.ResponseStream;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.decode.Kubernetes;
@@ -65,10 +65,10 @@ public final class GetCommand {
 
     private static RangeResponse stream(Run run, Client client, RangeRequest request) throws RpcException {
         RangeResponse.Builder whole = RangeResponse.newBuilder();
-        Answers<RangeStreamResponse> pieces =
+        ResponseStream<RangeStreamResponse> chunks =
                 client.stream(EtcdMethods.KV_RANGE_STREAM, request, RangeStreamResponse.class, run.limit());
-        for (RangeStreamResponse piece = pieces.next(); piece != null; piece = pieces.next()) {
-            whole.mergeFrom(piece.getRangeResponse());
+        for (RangeStreamResponse chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+            whole.mergeFrom(chunk.getRangeResponse());
         }
         return whole.build();
     }

@@ -33,18 +33,18 @@ final class GetFilters {
     }
 
     static void revisions(Flags flags, RangeRequest.Builder request) {
-        long leastCreate = Math.max(0, flags.number("min-create-rev"));
-        long mostCreate = Math.max(0, flags.number("max-create-rev"));
-        if (mostCreate > 0 && leastCreate > mostCreate) {
-            throw bad("getMinCreateRev(=" + leastCreate + ") > getMaxCreateRev(=" + mostCreate + ")");
+        long minCreate = Math.max(0, flags.number("min-create-rev"));
+        long maxCreate = Math.max(0, flags.number("max-create-rev"));
+        if (maxCreate > 0 && minCreate > maxCreate) {
+            throw bad("getMinCreateRev(=" + minCreate + ") > getMaxCreateRev(=" + maxCreate + ")");
         }
-        long leastMod = Math.max(0, flags.number("min-mod-rev"));
-        long mostMod = Math.max(0, flags.number("max-mod-rev"));
-        if (mostMod > 0 && leastMod > mostMod) {
-            throw bad("getMinModRev(=" + leastMod + ") > getMaxModRev(=" + mostMod + ")");
+        long minMod = Math.max(0, flags.number("min-mod-rev"));
+        long maxMod = Math.max(0, flags.number("max-mod-rev"));
+        if (maxMod > 0 && minMod > maxMod) {
+            throw bad("getMinModRev(=" + minMod + ") > getMaxModRev(=" + maxMod + ")");
         }
-        request.setMinCreateRevision(leastCreate).setMaxCreateRevision(mostCreate);
-        request.setMinModRevision(leastMod).setMaxModRevision(mostMod);
+        request.setMinCreateRevision(minCreate).setMaxCreateRevision(maxCreate);
+        request.setMinModRevision(minMod).setMaxModRevision(maxMod);
     }
 
     private static ExitException bad(String text) {

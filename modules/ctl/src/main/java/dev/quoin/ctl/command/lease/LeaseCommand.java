@@ -99,8 +99,8 @@ public final class LeaseCommand {
                 run.printer().keepAlive(KeepAlive.once(client, id, run.limit()));
                 return;
             }
-            new KeepAlive(client, id).run(answer -> {
-                run.printer().keepAlive(answer);
+            new KeepAlive(client, id).run(response -> {
+                run.printer().keepAlive(response);
                 run.out().flush();
             });
             if (run.printer().is("simple")) {

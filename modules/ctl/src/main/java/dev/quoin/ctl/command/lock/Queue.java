@@ -2,7 +2,7 @@ package dev.quoin.ctl.command.lock;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.client.Watches;
 import dev.quoin.ctl.command.kv.KeyRange;
@@ -50,7 +50,7 @@ final class Queue {
     }
 
     /** Adds this session's key to the end of the queue, unless it already exists. */
-    ResponseHeader enter(ByteString value, Limit limit) throws RpcException {
+    ResponseHeader enter(ByteString value, Deadline limit) throws RpcException {
         RequestOp put = RequestOp.newBuilder()
                 .setRequestPut(
                         PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease))
@@ -92,7 +92,7 @@ final class Queue {
                 .setMaxCreateRevision(revision - 1)
                 .build();
         do {
-            RangeResponse older = client.call(EtcdMethods.KV_RANGE, newestOlder, RangeResponse.class, Limit.none());
+            RangeResponse older = client.call(EtcdMethods.KV_RANGE, newestOlder, RangeResponse.class, Deadline.none());
             if (older.getKvsCount() == 0) {
                 return true;
             }
@@ -122,7 +122,7 @@ final class Queue {
     }
 
     /** Deletes this session's key if its create revision is unchanged. */
-    void leave(Limit limit) throws RpcException {
+    void leave(Deadline limit) throws RpcException {
         TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(created(revision))
                 .addSuccess(RequestOp.newBuilder()

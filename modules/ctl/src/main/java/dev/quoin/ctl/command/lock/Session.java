@@ -2,7 +2,7 @@ package dev.quoin.ctl.command.lock;
 
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.KeepAlive;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
@@ -18,7 +18,7 @@ final class Session {
         this.lease = lease;
     }
 
-    static Session open(Client client, long seconds, Limit limit) throws RpcException {
+    static Session open(Client client, long seconds, Deadline limit) throws RpcException {
         LeaseGrantRequest request =
                 LeaseGrantRequest.newBuilder().setTTL(seconds).build();
         Session session = new Session(client.call(EtcdMethods.LEASE_GRANT, request, LeaseGrantResponse.class, limit)
@@ -26,7 +26,7 @@ final class Session {
         KeepAlive keepAlive = new KeepAlive(client, session.lease);
         Thread.ofPlatform().daemon().name("session").start(() -> {
             try {
-                keepAlive.run(answer -> {});
+                keepAlive.run(response -> {});
                 session.lost.complete(null);
             } catch (RpcException e) {
                 session.lost.completeExceptionally(e);

@@ -18,24 +18,24 @@ record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
     private static final int ATTEMPTS = 3;
 
     /** Returns the reasons why the members' data cannot be confirmed to be equal. */
-    static List<String> obstacles(Run run, List<Seen> members) {
+    static List<String> blockers(Run run, List<MemberState> members) {
         HashComparison comparison = of(run, members);
         for (int i = 1; i < ATTEMPTS && !comparison.isPossible(); i++) {
             comparison = of(
                     run,
-                    members.stream().map(seen -> Seen.of(run, seen.member())).toList());
+                    members.stream().map(seen -> MemberState.of(run, seen.member())).toList());
         }
-        return comparison.obstacles();
+        return comparison.blockers();
     }
 
-    private static HashComparison of(Run run, List<Seen> members) {
+    private static HashComparison of(Run run, List<MemberState> members) {
         long revision = members.stream()
                 .mapToLong(seen -> seen.status().getHeader().getRevision())
                 .min()
                 .orElse(0);
         List<HashKVResponse> hashes = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        for (Seen seen : members) {
+        for (MemberState seen : members) {
             try {
                 hashes.add(seen.hash(run, revision));
             } catch (TlsException e) {
@@ -51,7 +51,7 @@ record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
         return failures.isEmpty() && allHaveSame(HashKVResponse::getCompactRevision);
     }
 
-    List<String> obstacles() {
+    List<String> blockers() {
         if (!failures.isEmpty()) {
             return failures;
         }

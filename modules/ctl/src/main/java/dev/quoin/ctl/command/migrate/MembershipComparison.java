@@ -17,18 +17,18 @@ final class MembershipComparison {
     private MembershipComparison() {}
 
     /** Returns a line for each disagreement. */
-    static List<String> obstacles(Run run, Survey survey) {
+    static List<String> blockers(Run run, ClusterState survey) {
         List<String> found = compare(run, survey.members());
         for (int i = 1; i < ATTEMPTS && !found.isEmpty(); i++) {
-            found = compare(run, survey.again(run).members());
+            found = compare(run, survey.refresh(run).members());
         }
         return found;
     }
 
-    private static List<String> compare(Run run, List<Seen> members) {
+    private static List<String> compare(Run run, List<MemberState> members) {
         List<String> found = new ArrayList<>();
         Map<String, List<String>> namesByView = new LinkedHashMap<>();
-        for (Seen seen : members) {
+        for (MemberState seen : members) {
             try {
                 namesByView
                         .computeIfAbsent(describe(seen.memberList(run)), view -> new ArrayList<>())
@@ -46,7 +46,7 @@ final class MembershipComparison {
         }
         // The API does not show Raft's voters. A member that counts too few of them elects itself.
         List<String> leaders =
-                members.stream().filter(Seen::leads).map(Seen::name).toList();
+                members.stream().filter(MemberState::isLeader).map(MemberState::name).toList();
         if (leaders.size() > 1) {
             found.add("the cluster has more than one leader: " + String.join(", ", leaders));
         }

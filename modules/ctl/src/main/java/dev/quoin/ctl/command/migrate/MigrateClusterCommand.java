@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * itself and derives the progress from the members, so it can be stopped and restarted at any time.
  */
 public final class MigrateClusterCommand {
-    private static final long LOOK_SECONDS = 1;
+    private static final long POLL_SECONDS = 1;
 
     private MigrateClusterCommand() {}
 
@@ -43,27 +43,27 @@ public final class MigrateClusterCommand {
         run.arguments().expect(0, 0, "migrate-cluster takes no arguments");
         Program wanted = wanted(run.flags().text("to"));
         Supervisor supervisor = run.flags().on("kubeadm") ? Supervisor.KUBEADM : Supervisor.SYSTEMD;
-        Duration patience = run.flags().duration("step-timeout");
+        Duration timeout = run.flags().duration("step-timeout");
         String version = run.flags().text("etcd-version");
         if (!version.isEmpty() && (wanted != Program.ETCD || !version.matches("3\\.[567]"))) {
             throw ExitException.badArguments("--etcd-version must be 3.5, 3.6 or 3.7, and needs --to=etcd");
         }
         while (true) {
-            Survey survey = Survey.of(run);
+            ClusterState survey = ClusterState.of(run);
             run.out().println("The members:");
             survey.print(run);
-            requireReady(survey.obstacles(run));
+            requireReady(survey.blockers(run));
             requireReady(survey.certificateFaults());
-            Seen next = survey.next(wanted);
+            MemberState next = survey.next(wanted);
             if (next == null) {
                 run.out().println("All members are " + wanted.text + ".");
                 return;
             }
-            Exchange.print(run, next, survey, wanted, supervisor, version.isEmpty() ? survey.etcdVersion() : version);
+            MigrationStep.print(run, next, survey, wanted, supervisor, version.isEmpty() ? survey.etcdVersion() : version);
             if (run.flags().on("check")) {
                 return;
             }
-            await(run, survey, next.member().getID(), wanted, patience);
+            await(run, survey, next.member().getID(), wanted, timeout);
         }
     }
 
@@ -76,34 +76,34 @@ public final class MigrateClusterCommand {
         throw ExitException.badArguments("--to must be quoin or etcd");
     }
 
-    private static void requireReady(List<String> obstacles) {
-        if (!obstacles.isEmpty()) {
-            throw ExitException.of(ExitCode.ERROR, "the migration is blocked:\n  " + String.join("\n  ", obstacles));
+    private static void requireReady(List<String> blockers) {
+        if (!blockers.isEmpty()) {
+            throw ExitException.of(ExitCode.ERROR, "the migration is blocked:\n  " + String.join("\n  ", blockers));
         }
     }
 
     /** Waits until the member runs the target program and all checks pass. */
-    private static void await(Run run, Survey before, long member, Program wanted, Duration patience) {
+    private static void await(Run run, ClusterState before, long member, Program wanted, Duration timeout) {
         run.out().println("Waiting until the member runs " + wanted.text + " ...");
-        long end = System.nanoTime() + patience.toNanos();
-        String told = "";
+        long end = System.nanoTime() + timeout.toNanos();
+        String lastReported = "";
         while (true) {
             // Flush before waiting, because the operator needs the commands printed so far.
             run.out().flush();
-            Survey survey = before.again(run);
+            ClusterState survey = before.refresh(run);
             boolean done =
-                    survey.members().stream().anyMatch(seen -> seen.member().getID() == member && seen.isA(wanted));
-            List<String> obstacles = done ? survey.obstacles(run) : List.of();
-            if (done && obstacles.isEmpty()) {
+                    survey.members().stream().anyMatch(seen -> seen.member().getID() == member && seen.runs(wanted));
+            List<String> blockers = done ? survey.blockers(run) : List.of();
+            if (done && blockers.isEmpty()) {
                 run.out().println("The member is serving, has caught up, and has the same hash.");
                 run.out().println();
                 return;
             }
-            String news = String.join("; ", obstacles).replaceAll("[0-9]+", "#");
-            if (!news.isEmpty() && !news.equals(told)) {
-                run.out().println("  not yet: " + String.join("; ", obstacles));
+            String summary = String.join("; ", blockers).replaceAll("[0-9]+", "#");
+            if (!summary.isEmpty() && !summary.equals(lastReported)) {
+                run.out().println("  not yet: " + String.join("; ", blockers));
             }
-            told = news;
+            lastReported = summary;
             if (System.nanoTime() - end > 0) {
                 throw ExitException.of(
                         ExitCode.ERROR,
@@ -117,7 +117,7 @@ public final class MigrateClusterCommand {
 
     private static void pause() {
         try {
-            TimeUnit.SECONDS.sleep(LOOK_SECONDS);
+            TimeUnit.SECONDS.sleep(POLL_SECONDS);
         } catch (InterruptedException e) {
             throw ExitException.silent(ExitCode.ERROR);
         }

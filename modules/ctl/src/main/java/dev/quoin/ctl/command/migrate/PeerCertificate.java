@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * although a stopped member could not reconnect.
  */
 final class PeerCertificate implements X509TrustManager {
-    private static final int PATIENCE_MILLIS = 2000;
+    private static final int TIMEOUT_MILLIS = 2000;
 
     private @Nullable X509Certificate shown;
 
@@ -56,8 +56,8 @@ final class PeerCertificate implements X509TrustManager {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {this}, null);
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket()) {
-            socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), PATIENCE_MILLIS);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.startHandshake();
         }
     }

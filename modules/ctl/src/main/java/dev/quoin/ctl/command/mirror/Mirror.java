@@ -5,7 +5,7 @@ import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flags;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.client.WatchEvent;
 import dev.quoin.ctl.client.Watches;
@@ -149,7 +149,7 @@ final class Mirror {
                     EtcdMethods.KV_TXN,
                     changes.build(),
                     TxnResponse.class,
-                    Limit.in(run.flags().duration("command-timeout")));
+                    Deadline.in(run.flags().duration("command-timeout")));
             changes.clear();
         } catch (RpcException e) {
             throw run.failure(ExitCode.ERROR, "", e);

@@ -66,7 +66,7 @@ public final class MirrorCommand {
                         "",
                         flags.on("dest-insecure-transport"),
                         false),
-                ConfigReader.who(flags.text("dest-user"), flags.text("dest-password"), "", "Destination Password: "));
+                ConfigReader.resolveCredentials(flags.text("dest-user"), flags.text("dest-password"), "", "Destination Password: "));
         try (Client destination = run.open(to);
                 Client source = run.open()) {
             new Mirror(run, source, destination).run();

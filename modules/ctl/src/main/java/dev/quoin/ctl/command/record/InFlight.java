@@ -7,18 +7,18 @@ import java.util.concurrent.Executors;
 
 /** Runs a bounded number of requests concurrently, but never two with overlapping footprints. */
 final class InFlight implements AutoCloseable {
-    private final int most;
+    private final int max;
     private final List<Footprint> under = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    InFlight(int most) {
-        this.most = most;
+    InFlight(int max) {
+        this.max = max;
     }
 
     /** Blocks until a slot is free and no overlapping request is in flight, then starts the request. */
     void send(Footprint keys, Runnable request) throws InterruptedException {
         synchronized (under) {
-            while (under.size() >= most || under.stream().anyMatch(keys::overlaps)) {
+            while (under.size() >= max || under.stream().anyMatch(keys::overlaps)) {
                 under.wait();
             }
             under.add(keys);

@@ -9,10 +9,10 @@ import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.text.Raw;
-import dev.quoin.ctl.client.Answers;
+import dev.quoin.ctl.client.ResponseStream;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.ClientConfig;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
@@ -35,7 +35,7 @@ public final class RecordCommand {
     private final Run run;
     private final boolean withValues;
     private final long after;
-    private final long most;
+    private final long max;
     private long begin;
     private long revision;
     private long count;
@@ -44,7 +44,7 @@ public final class RecordCommand {
         this.run = run;
         this.withValues = !run.flags().on("without-values");
         this.after = run.flags().number("after");
-        this.most = run.flags().number("requests");
+        this.max = run.flags().number("requests");
     }
 
     public static Command command() {
@@ -72,28 +72,28 @@ public final class RecordCommand {
         CompletableFuture<Void> stopped = signal.thenAccept(number -> listening.close());
         Duration time = run.flags().duration("for");
         try (listening) {
-            listen(listening, time.isZero() ? Limit.none() : Limit.in(time));
+            listen(listening, time.isZero() ? Deadline.none() : Deadline.in(time));
         } catch (RpcException e) {
             if (!stopped.isDone() && !(e.isTimeout() && !time.isZero())) {
                 throw run.failure(ExitCode.INTERRUPTED, "the recording is incomplete", e);
             }
         }
-        try (Client asking = run.open(member)) {
-            end(asking);
+        try (Client client = run.open(member)) {
+            end(client);
         }
         run.out().flush();
     }
 
-    private void listen(Client client, Limit limit) throws RpcException {
-        Answers<RecordResponse> answers = client.stream(
+    private void listen(Client client, Deadline limit) throws RpcException {
+        ResponseStream<RecordResponse> responses = client.stream(
                 EtcdMethods.RECORDER_RECORD, RecordRequest.getDefaultInstance(), RecordResponse.class, limit);
-        for (RecordResponse answer = answers.next(); answer != null; answer = answers.next()) {
-            if (answer.getBeginRevision() > 0) {
-                begin(answer.getBeginRevision());
+        for (RecordResponse response = responses.next(); response != null; response = responses.next()) {
+            if (response.getBeginRevision() > 0) {
+                begin(response.getBeginRevision());
             }
-            for (RecordedRequest request : answer.getRequestsList()) {
-                tell(request);
-                if (most > 0 && count == most) {
+            for (RecordedRequest request : response.getRequestsList()) {
+                printRequest(request);
+                if (max > 0 && count == max) {
                     return;
                 }
             }
@@ -116,16 +116,16 @@ public final class RecordCommand {
         }
     }
 
-    private void tell(RecordedRequest told) {
+    private void printRequest(RecordedRequest recorded) {
         try {
-            Recorded request = Recorded.of(told);
+            Recorded request = Recorded.of(recorded);
             if (!request.isIn(begin)) {
                 revision = Math.max(revision, request.revision());
                 count++;
-                print((withValues ? request : request.decided()).json(withValues));
+                print((withValues ? request : request.withTakenBranch()).json(withValues));
             }
         } catch (InvalidProtocolBufferException e) {
-            throw ExitException.of(ExitCode.ERROR, "entry " + told.getIndex() + " cannot be read: " + e.getMessage());
+            throw ExitException.of(ExitCode.ERROR, "entry " + recorded.getIndex() + " cannot be read: " + e.getMessage());
         }
     }
 

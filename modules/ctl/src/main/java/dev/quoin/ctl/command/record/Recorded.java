@@ -27,8 +27,8 @@ import java.util.Set;
 record Recorded(long index, long time, String user, long revision, String error, boolean succeeded, Message request) {
     private static final Set<String> ABOUT = Set.of("index", "time", "user", "revision", "error", "succeeded");
 
-    static Recorded of(RecordedRequest told) throws InvalidProtocolBufferException {
-        InternalRaftRequest entry = InternalRaftRequest.parseFrom(told.getRequest());
+    static Recorded of(RecordedRequest recorded) throws InvalidProtocolBufferException {
+        InternalRaftRequest entry = InternalRaftRequest.parseFrom(recorded.getRequest());
         Message request = entry.getAllFields().entrySet().stream()
                 .filter(field -> field.getKey().getNumber() != InternalRaftRequest.ID_FIELD_NUMBER
                         && field.getKey().getNumber() != InternalRaftRequest.HEADER_FIELD_NUMBER)
@@ -36,12 +36,12 @@ record Recorded(long index, long time, String user, long revision, String error,
                 .findFirst()
                 .orElseThrow(() -> new InvalidProtocolBufferException("log entry without a request"));
         return new Recorded(
-                told.getIndex(),
-                told.getTime(),
+                recorded.getIndex(),
+                recorded.getTime(),
                 entry.getHeader().getUsername(),
-                told.getRevision(),
-                told.getError(),
-                told.getSucceeded(),
+                recorded.getRevision(),
+                recorded.getError(),
+                recorded.getSucceeded(),
                 request);
     }
 
@@ -49,7 +49,7 @@ record Recorded(long index, long time, String user, long revision, String error,
      * Returns this request as it appears in a recording without values. A transaction that compares values could not be
      * evaluated on replay, so it is replaced by the branch that it took.
      */
-    Recorded decided() {
+    Recorded withTakenBranch() {
         if (!(request instanceof TxnRequest txn)
                 || txn.getCompareList().stream().noneMatch(Compare::hasValue)
                 || !error.isEmpty()) {

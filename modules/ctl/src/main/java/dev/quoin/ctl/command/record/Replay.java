@@ -18,19 +18,19 @@ final class Replay {
     private final Recording recording;
     private final Target target;
     private final double speed;
-    private final int most;
+    private final int max;
     private final Findings findings;
     private boolean aligned;
     private boolean exact;
     private long skipped;
     private long last;
 
-    Replay(Run run, Recording recording, Client client, double speed, int most) {
+    Replay(Run run, Recording recording, Client client, double speed, int max) {
         this.run = run;
         this.recording = recording;
         this.target = new Target(client, run.flags().duration("command-timeout"));
         this.speed = speed;
-        this.most = most;
+        this.max = max;
         this.findings = new Findings(run.err());
     }
 
@@ -40,7 +40,7 @@ final class Replay {
         try {
             long state = target.revision();
             aligned = state >= recording.begin();
-            exact = aligned && most == 1;
+            exact = aligned && max == 1;
             if (!aligned) {
                 run.err()
                         .println("Warning: the target is at revision " + state + ", and the recording begins at "
@@ -60,7 +60,7 @@ final class Replay {
     private void sendAll(long state) throws InterruptedException {
         long start = System.nanoTime();
         long first = 0;
-        try (InFlight inFlight = new InFlight(most)) {
+        try (InFlight inFlight = new InFlight(max)) {
             for (Recorded next = recording.next();
                     next != null && findings.stopped() == null;
                     next = recording.next()) {
@@ -87,14 +87,14 @@ final class Replay {
     private void send(Recorded recorded) {
         String where = "index " + recorded.index();
         try {
-            Message answer = target.send(recorded.request());
+            Message response = target.send(recorded.request());
             findings.sent();
             findings.differs(where, "the error", recorded.error(), "");
-            if (answer instanceof TxnResponse txn && recorded.error().isEmpty()) {
+            if (response instanceof TxnResponse txn && recorded.error().isEmpty()) {
                 findings.differs(where, "the transaction's success", recorded.succeeded(), txn.getSucceeded());
             }
-            if (exact && !(answer instanceof LeaseGrantResponse)) {
-                findings.differs(where, "the revision", recorded.revision(), Target.revision(answer));
+            if (exact && !(response instanceof LeaseGrantResponse)) {
+                findings.differs(where, "the revision", recorded.revision(), Target.revision(response));
             }
         } catch (RpcException e) {
             if (e.isRefusal()) {

@@ -10,7 +10,7 @@ import dev.quoin.ctl.run.Run;
 
 /** The {@code replay} command, which sends a recording to another cluster and compares the results. */
 public final class ReplayCommand {
-    private static final int MOST_IN_FLIGHT = 10_000;
+    private static final int MAX_IN_FLIGHT = 10_000;
 
     private ReplayCommand() {}
 
@@ -38,8 +38,8 @@ public final class ReplayCommand {
         run.arguments().expect(1, 1, "replay takes one file");
         double speed = speed(run.flags().text("speed"));
         long inFlight = run.flags().number("in-flight");
-        if (inFlight < 1 || inFlight > MOST_IN_FLIGHT) {
-            throw ExitException.badArguments("--in-flight must be from 1 to " + MOST_IN_FLIGHT);
+        if (inFlight < 1 || inFlight > MAX_IN_FLIGHT) {
+            throw ExitException.badArguments("--in-flight must be from 1 to " + MAX_IN_FLIGHT);
         }
         boolean same;
         try (Recording recording = Recording.open(run.arguments().word(0));

@@ -3,7 +3,7 @@ package dev.quoin.ctl.command.record;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -30,12 +30,12 @@ final class Target {
     private static final long PAUSE_MILLIS = 10;
 
     private final Client client;
-    private final Duration patience;
+    private final Duration timeout;
     private final LeaseIds leases = new LeaseIds();
 
-    Target(Client client, Duration patience) {
+    Target(Client client, Duration timeout) {
         this.client = client;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     long revision() throws RpcException {
@@ -43,14 +43,14 @@ final class Target {
                 .setKey(ByteString.copyFrom(new byte[1]))
                 .setCountOnly(true)
                 .build();
-        return client.call(EtcdMethods.KV_RANGE, nothing, RangeResponse.class, Limit.in(patience))
+        return client.call(EtcdMethods.KV_RANGE, nothing, RangeResponse.class, Deadline.in(timeout))
                 .getHeader()
                 .getRevision();
     }
 
     HashKVResponse hash(long revision) throws RpcException {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
-        return client.call(EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class, Limit.in(patience));
+        return client.call(EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class, Deadline.in(timeout));
     }
 
     /** Sends a request, retrying for as long as the target responds with "too many requests". */
@@ -78,7 +78,7 @@ final class Target {
             case LeaseRevokeRequest revoke -> EtcdMethods.LEASE_REVOKE;
             default -> throw new IllegalArgumentException("no request: " + request);
         };
-        return client.call(method, request, Message.class, Limit.in(patience));
+        return client.call(method, request, Message.class, Deadline.in(timeout));
     }
 
     /** Grants a lease. Keys store their lease ID, so the recorded ID is reused unless it is taken. */
@@ -99,8 +99,8 @@ final class Target {
     }
 
     /** Returns the revision in a response's header. */
-    static long revision(Message answer) {
-        return ((ResponseHeader) answer.getField(answer.getDescriptorForType().findFieldByName("header")))
+    static long revision(Message response) {
+        return ((ResponseHeader) response.getField(response.getDescriptorForType().findFieldByName("header")))
                 .getRevision();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Map;
 /** Counts changes per key prefix. It watches all keys, which adds load to the cluster. */
 final class BusyPrefixes implements AutoCloseable {
     private static final int SHOWN = 5;
-    private static final int MOST = 10_000;
+    private static final int MAX = 10_000;
     private static final String REST = "(others)";
 
     private final Watches watches;
@@ -44,7 +44,7 @@ final class BusyPrefixes implements AutoCloseable {
     private synchronized void count(WatchEvent event) {
         for (Event each : event.response().getEventsList()) {
             String prefix = prefix(each.getKv().getKey().toStringUtf8());
-            String name = changes.size() < MOST || changes.containsKey(prefix) ? prefix : REST;
+            String name = changes.size() < MAX || changes.containsKey(prefix) ? prefix : REST;
             changes.merge(name, 1L, Long::sum);
         }
     }

@@ -72,9 +72,9 @@ public final class DiffCommand {
     }
 
     /** Compares two revisions in a single merge pass, since both are sorted by key. */
-    private void compare(Pages old, Pages young) throws RpcException {
-        KeyValue before = old.next();
-        KeyValue after = young.next();
+    private void compare(Pages older, Pages newer) throws RpcException {
+        KeyValue before = older.next();
+        KeyValue after = newer.next();
         while (before != null || after != null) {
             int order = order(before, after);
             if (order < 0 && before != null) {
@@ -87,12 +87,12 @@ public final class DiffCommand {
                 changed++;
                 show("~", after, before, after);
             }
-            before = order <= 0 ? old.next() : before;
-            after = order >= 0 ? young.next() : after;
+            before = order <= 0 ? older.next() : before;
+            after = order >= 0 ? newer.next() : after;
         }
         run.out()
                 .println(added + " added, " + removed + " removed, " + changed + " changed between revision "
-                        + old.revision() + " and " + young.revision());
+                        + older.revision() + " and " + newer.revision());
     }
 
     private static int order(@Nullable KeyValue before, @Nullable KeyValue after) {

@@ -31,12 +31,12 @@ public final class LsCommand {
         run.with(ExitCode.ERROR, client -> {
             Pages pages =
                     new Pages(run, client, KeyRange.prefix(prefix), run.flags().number("rev"), true);
-            boolean room = true;
-            for (KeyValue pair = pages.next(); pair != null && room; pair = pages.next()) {
-                room = tree.add(Bytes.raw(pair.getKey()).substring(prefix.length()));
+            boolean fits = true;
+            for (KeyValue pair = pages.next(); pair != null && fits; pair = pages.next()) {
+                fits = tree.add(Bytes.raw(pair.getKey()).substring(prefix.length()));
             }
             tree.print(run.out(), prefix);
-            if (!room) {
+            if (!fits) {
                 run.err().println("Too many entries to show: give a longer prefix, or a smaller --depth.");
             }
         });

@@ -3,7 +3,7 @@ package dev.quoin.ctl.command.view;
 import com.google.protobuf.ByteString;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.ClientConfig;
-import dev.quoin.ctl.client.Limit;
+import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.command.view.Sample.MemberSample;
 import dev.quoin.ctl.run.Run;
@@ -27,26 +27,26 @@ final class Sampler implements AutoCloseable {
 
     private final Run run;
     private final ClientConfig config;
-    private final Duration patience;
+    private final Duration timeout;
     private final Client cluster;
-    private final Question<List<Member>> list = new Question<>(this::members);
-    private final Question<Double> read = new Question<>(this::read);
-    private final Question<List<String>> alarms = new Question<>(this::alarms);
-    private final Map<Member, Asked> asked = new HashMap<>();
+    private final PolledQuery<List<Member>> list = new PolledQuery<>(this::members);
+    private final PolledQuery<Double> read = new PolledQuery<>(this::read);
+    private final PolledQuery<List<String>> alarms = new PolledQuery<>(this::alarms);
+    private final Map<Member, Probe> probes = new HashMap<>();
     private volatile List<Member> members;
 
     /** The client and the status query for one member. */
-    private record Asked(Client client, Question<MemberSample> status) {}
+    private record Probe(Client client, PolledQuery<MemberSample> status) {}
 
     /**
      * Connects to the cluster and fetches the member list.
      *
-     * @param patience the timeout of each call
+     * @param timeout the timeout of each call
      */
-    Sampler(Run run, ClientConfig config, Duration patience) throws RpcException {
+    Sampler(Run run, ClientConfig config, Duration timeout) throws RpcException {
         this.run = run;
         this.config = config;
-        this.patience = patience;
+        this.timeout = timeout;
         this.cluster = run.open(config);
         this.members = list(run.limit());
     }
@@ -61,28 +61,28 @@ final class Sampler implements AutoCloseable {
         long until = System.nanoTime() + wait.toNanos();
         List<Member> now = members;
         forgetOthers(now);
-        List<Question<?>> questions = new ArrayList<>(List.<Question<?>>of(list, read, alarms));
+        List<PolledQuery<?>> queries = new ArrayList<>(List.<PolledQuery<?>>of(list, read, alarms));
         now.stream()
                 .filter(member -> member.getClientURLsCount() > 0)
-                .forEach(member -> questions.add(asked(member).status()));
-        questions.forEach(Question::ask);
+                .forEach(member -> queries.add(probes(member).status()));
+        queries.forEach(PolledQuery::start);
         List<MemberSample> samples = new ArrayList<>();
         for (Member member : now) {
             samples.add(
                     member.getClientURLsCount() == 0
                             ? unstarted(member)
-                            : asked(member).status().answer(until, valid, waited -> silent(member, waited)));
+                            : probes(member).status().result(until, valid, waited -> unresponsive(member, waited)));
         }
         samples.sort(STARTED_FIRST);
-        double readMillis = read.answer(until, valid, waited -> -1.0);
-        List<String> raised = alarms.answer(until, valid, waited -> List.of("unknown (no response)"));
-        members = list.answer(until, valid, waited -> now);
+        double readMillis = read.result(until, valid, waited -> -1.0);
+        List<String> raised = alarms.result(until, valid, waited -> List.of("unknown (no response)"));
+        members = list.result(until, valid, waited -> now);
         return new Sample(System.nanoTime(), samples, raised, readMillis);
     }
 
     /** Closes the clients of members that were removed or whose URLs changed. */
     private void forgetOthers(List<Member> now) {
-        asked.entrySet().removeIf(each -> {
+        probes.entrySet().removeIf(each -> {
             boolean stays = now.contains(each.getKey());
             if (!stays) {
                 each.getValue().client().close();
@@ -91,21 +91,21 @@ final class Sampler implements AutoCloseable {
         });
     }
 
-    private Asked asked(Member member) {
-        return asked.computeIfAbsent(member, fresh -> {
+    private Probe probes(Member member) {
+        return probes.computeIfAbsent(member, fresh -> {
             Client client = run.open(config.at(List.of(member.getClientURLs(0))));
-            return new Asked(client, new Question<>(() -> ask(member, client)));
+            return new Probe(client, new PolledQuery<>(() -> queryStatus(member, client)));
         });
     }
 
-    private MemberSample ask(Member member, Client client) {
+    private MemberSample queryStatus(Member member, Client client) {
         long start = System.nanoTime();
         try {
             StatusResponse status = client.call(
                     EtcdMethods.MAINTENANCE_STATUS,
                     StatusRequest.getDefaultInstance(),
                     StatusResponse.class,
-                    Limit.in(patience));
+                    Deadline.in(timeout));
             return new MemberSample(member.getClientURLs(0), member.getName(), true, status, millisSince(start), "");
         } catch (RpcException e) {
             return down(member, e.text());
@@ -116,7 +116,7 @@ final class Sampler implements AutoCloseable {
         return new MemberSample(member.getClientURLs(0), member.getName(), true, null, 0, why);
     }
 
-    private static MemberSample silent(Member member, Duration waited) {
+    private static MemberSample unresponsive(Member member, Duration waited) {
         return down(member, String.format(Locale.ROOT, "no response for %.1f s", waited.toMillis() / 1e3));
     }
 
@@ -128,13 +128,13 @@ final class Sampler implements AutoCloseable {
 
     private List<Member> members() {
         try {
-            return list(Limit.in(patience));
+            return list(Deadline.in(timeout));
         } catch (RpcException e) {
             return members;
         }
     }
 
-    private List<Member> list(Limit limit) throws RpcException {
+    private List<Member> list(Deadline limit) throws RpcException {
         return cluster.call(
                         EtcdMethods.MEMBER_LIST,
                         MemberListRequest.getDefaultInstance(),
@@ -150,7 +150,7 @@ final class Sampler implements AutoCloseable {
                 .setCountOnly(true)
                 .build();
         try {
-            cluster.call(EtcdMethods.KV_RANGE, get, RangeResponse.class, Limit.in(patience));
+            cluster.call(EtcdMethods.KV_RANGE, get, RangeResponse.class, Deadline.in(timeout));
             return millisSince(start);
         } catch (RpcException e) {
             return -1;
@@ -164,7 +164,7 @@ final class Sampler implements AutoCloseable {
                             EtcdMethods.MAINTENANCE_ALARM,
                             AlarmRequest.getDefaultInstance(),
                             AlarmResponse.class,
-                            Limit.in(patience))
+                            Deadline.in(timeout))
                     .getAlarmsList()
                     .stream()
                     .map(alarm -> alarm.getAlarm() + " at " + Long.toHexString(alarm.getMemberID()))
@@ -180,7 +180,7 @@ final class Sampler implements AutoCloseable {
 
     @Override
     public void close() {
-        asked.values().forEach(each -> each.client().close());
+        probes.values().forEach(each -> each.client().close());
         cluster.close();
     }
 }

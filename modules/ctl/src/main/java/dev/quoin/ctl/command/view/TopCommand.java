@@ -48,13 +48,13 @@ public final class TopCommand {
         }
         // Read the configuration once, because it may prompt for a password.
         ClientConfig config = run.config();
-        Duration patience = run.flags().duration("command-timeout");
-        try (Sampler sampler = new Sampler(run, config, patience);
+        Duration timeout = run.flags().duration("command-timeout");
+        try (Sampler sampler = new Sampler(run, config, timeout);
                 Client watching = run.open(config)) {
             BusyPrefixes busy = run.flags().on("prefixes") ? new BusyPrefixes(watching) : null;
             Console console = System.console();
             if (run.flags().on("once") || console == null || !console.isTerminal()) {
-                once(run, sampler, busy, interval, patience);
+                once(run, sampler, busy, interval, timeout);
             } else {
                 live(sampler, busy, interval);
             }
@@ -72,11 +72,11 @@ public final class TopCommand {
     }
 
     private static void once(
-            Run run, Sampler sampler, @Nullable BusyPrefixes busy, Duration interval, Duration patience)
+            Run run, Sampler sampler, @Nullable BusyPrefixes busy, Duration interval, Duration timeout)
             throws InterruptedException {
-        Sample first = sampler.take(patience, patience);
+        Sample first = sampler.take(timeout, timeout);
         TimeUnit.NANOSECONDS.sleep(interval.toNanos());
-        TopScreen.lines(first, sampler.take(patience, patience), prefixes(busy))
+        TopScreen.lines(first, sampler.take(timeout, timeout), prefixes(busy))
                 .forEach(line -> run.out().println(Raw.ofText(line)));
     }
 

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 
 /** Counts keys in a directory tree that results from splitting them at a separator. */
 final class Tree {
-    private static final int MOST_FOLDERS = 100_000;
+    private static final int MAX_DIRECTORIES = 100_000;
 
     private final String separator;
     private final int depth;
-    private final Folder root = new Folder();
-    private int folders;
+    private final Directory root = new Directory();
+    private int directories;
 
     /**
      * Creates an empty tree.
@@ -26,29 +26,29 @@ final class Tree {
         this.depth = depth;
     }
 
-    private static final class Folder {
+    private static final class Directory {
         long keys;
-        final Map<String, Folder> below = new TreeMap<>();
+        final Map<String, Directory> below = new TreeMap<>();
     }
 
     /** Counts a key. Returns false if the tree has reached its size limit. */
     boolean add(String key) {
-        Folder folder = root;
-        folder.keys++;
+        Directory directory = root;
+        directory.keys++;
         int at = 0;
         for (int level = 0; level < depth && at < key.length(); level++) {
             int end = separator.isEmpty()
                     ? -1
                     : key.indexOf(separator, at + (level == 0 && key.startsWith(separator) ? separator.length() : 0));
             int stop = end < 0 ? key.length() : end + separator.length();
-            folder = folder.below.computeIfAbsent(key.substring(at, stop), name -> {
-                folders++;
-                return new Folder();
+            directory = directory.below.computeIfAbsent(key.substring(at, stop), name -> {
+                directories++;
+                return new Directory();
             });
-            folder.keys++;
+            directory.keys++;
             at = stop;
         }
-        return folders < MOST_FOLDERS;
+        return directories < MAX_DIRECTORIES;
     }
 
     /** Prints one line per directory and key, with the counts on the right. */
@@ -65,14 +65,14 @@ final class Tree {
         }
     }
 
-    private void lines(Folder folder, String indent, List<String[]> lines) {
-        int left = folder.below.size();
-        for (Map.Entry<String, Folder> each : folder.below.entrySet()) {
+    private void lines(Directory directory, String indent, List<String[]> lines) {
+        int left = directory.below.size();
+        for (Map.Entry<String, Directory> each : directory.below.entrySet()) {
             left--;
-            boolean isFolder = !separator.isEmpty() && each.getKey().endsWith(separator);
+            boolean isDirectory = !separator.isEmpty() && each.getKey().endsWith(separator);
             String name = Raw.text(each.getKey());
             lines.add(new String[] {
-                indent + (left == 0 ? "└── " : "├── ") + name, isFolder ? Long.toString(each.getValue().keys) : ""
+                indent + (left == 0 ? "└── " : "├── ") + name, isDirectory ? Long.toString(each.getValue().keys) : ""
             });
             lines(each.getValue(), indent + (left == 0 ? "    " : "│   "), lines);
         }

@@ -20,12 +20,12 @@ class HashComparisonTest {
     @Test
     void hashesThatWereNotComparedDoNotCountAsEqual() {
         assertThat(obstacles(hash(7, 3), hash(8, 4))).singleElement().asString().contains("cannot be compared");
-        assertThat(new HashComparison(List.of(hash(7, 3)), List.of("m2 returned no hash")).obstacles())
+        assertThat(new HashComparison(List.of(hash(7, 3)), List.of("m2 returned no hash")).blockers())
                 .containsExactly("m2 returned no hash");
     }
 
     private static List<String> obstacles(HashKVResponse... hashes) {
-        return new HashComparison(List.of(hashes), List.of()).obstacles();
+        return new HashComparison(List.of(hashes), List.of()).blockers();
     }
 
     private static HashKVResponse hash(int hash, long compacted) {

@@ -10,7 +10,7 @@ class QuestionTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
     private final LinkedTransferQueue<String> member = new LinkedTransferQueue<>();
-    private final Question<String> question = new Question<>(() -> {
+    private final PolledQuery<String> question = new PolledQuery<>(() -> {
         try {
             return member.take();
         } catch (InterruptedException e) {
@@ -19,8 +19,8 @@ class QuestionTest {
     });
 
     private String answer(Duration wait, Duration valid) throws InterruptedException {
-        question.ask();
-        return question.answer(System.nanoTime() + wait.toNanos(), valid, waited -> "silent");
+        question.start();
+        return question.result(System.nanoTime() + wait.toNanos(), valid, waited -> "silent");
     }
 
     @Test

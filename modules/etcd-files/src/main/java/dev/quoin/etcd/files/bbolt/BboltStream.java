@@ -90,9 +90,9 @@ public final class BboltStream implements AutoCloseable {
                 writing = tree;
                 begun++;
             }
-            ByteBuffer piece = tree.next();
-            if (piece != null) {
-                return piece;
+            ByteBuffer chunk = tree.next();
+            if (chunk != null) {
+                return chunk;
             }
             writing = null;
         }

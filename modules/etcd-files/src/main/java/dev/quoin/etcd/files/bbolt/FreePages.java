@@ -16,11 +16,11 @@ final class FreePages {
      * Reserves space for the free list.
      *
      * @param start the first page of the list
-     * @param most the maximum number of free pages
+     * @param maxPages the maximum number of free pages
      */
-    FreePages(long start, long most) {
+    FreePages(long start, long maxPages) {
         this.start = start;
-        this.pages = Region.pagesFor(Format.PAGE_HEADER + Long.BYTES * (most + 1));
+        this.pages = Region.pagesFor(Format.PAGE_HEADER + Long.BYTES * (maxPages + 1));
     }
 
     long start() {

@@ -16,19 +16,19 @@ final class PageReader {
     private final Path path;
     private final long id;
     private final ByteBuffer head;
-    private final long room;
+    private final long capacity;
 
     /**
      * Creates a reader.
      *
      * @param head at least the page header
-     * @param room the size of the page and its overflow pages, in bytes
+     * @param capacity the size of the page and its overflow pages, in bytes
      */
-    private PageReader(Path path, long id, ByteBuffer head, long room) {
+    private PageReader(Path path, long id, ByteBuffer head, long capacity) {
         this.path = path;
         this.id = id;
         this.head = head;
-        this.room = room;
+        this.capacity = capacity;
     }
 
     static Page read(PageFile file, long id) throws IOException {
@@ -52,9 +52,9 @@ final class PageReader {
         PageReader reader = new PageReader(file.path(), id, first, (overflow + 1) * pageSize);
         int table = reader.tableSize();
         ByteBuffer elements = table <= pageSize ? first : file.read(position, table);
-        int size = new PageReader(file.path(), id, elements, reader.room).dataEnd();
+        int size = new PageReader(file.path(), id, elements, reader.capacity).dataEnd();
         ByteBuffer all = size <= elements.limit() ? elements : file.read(position, size);
-        return new PageReader(file.path(), id, all, reader.room).page(overflow);
+        return new PageReader(file.path(), id, all, reader.capacity).page(overflow);
     }
 
     /** Reads the page of an inline bucket, which has ID 0 and no overflow. */
@@ -86,8 +86,8 @@ final class PageReader {
                 throw damaged(
                         "flags are 0x" + Integer.toHexString(flags()) + ", expected a branch, a leaf or a free list");
         };
-        if (size > room) {
-            throw damaged("has " + count() + " elements, expected no more than fit in " + room + " bytes");
+        if (size > capacity) {
+            throw damaged("has " + count() + " elements, expected no more than fit in " + capacity + " bytes");
         }
         if (flags() == Format.BRANCH && count() == 0) {
             throw damaged("is a branch without elements, expected one or more");
@@ -108,9 +108,9 @@ final class PageReader {
             long from = element + Integer.toUnsignedLong(head.getInt(element + (leaf ? 4 : 0)));
             long keySize = Integer.toUnsignedLong(head.getInt(element + (leaf ? 8 : 4)));
             long to = from + keySize + (leaf ? Integer.toUnsignedLong(head.getInt(element + 12)) : 0);
-            if (from < table || to > Math.min(room, MAX_BYTES)) {
+            if (from < table || to > Math.min(capacity, MAX_BYTES)) {
                 throw damaged("element " + i + " spans bytes " + from + " to " + to + ", expected " + table + " to "
-                        + room);
+                        + capacity);
             }
             if (keySize == 0) {
                 throw damaged("element " + i + " has an empty key, expected one or more bytes");
@@ -125,9 +125,9 @@ final class PageReader {
         long size = ids < 0 || ids > MAX_BYTES
                 ? Long.MAX_VALUE
                 : Format.PAGE_HEADER + Long.BYTES * (ids + (count() == Format.MANY ? 1 : 0));
-        if (size > Math.min(room, MAX_BYTES)) {
+        if (size > Math.min(capacity, MAX_BYTES)) {
             throw damaged(
-                    "lists " + Long.toUnsignedString(ids) + " free pages, expected no more than fit in " + room + " bytes");
+                    "lists " + Long.toUnsignedString(ids) + " free pages, expected no more than fit in " + capacity + " bytes");
         }
         return (int) Math.max(size, Format.PAGE_HEADER + Long.BYTES);
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * extent. Entries are read again on demand.
  */
 public final class EtcdWal {
-    private final Path folder;
+    private final Path dir;
     private final List<WalFile> files;
     private final List<Snapshot> snapshots = new ArrayList<>();
     private @Nullable ByteString metadata;
@@ -31,8 +31,8 @@ public final class EtcdWal {
     private HardState state = HardState.getDefaultInstance();
     private @Nullable String torn;
 
-    private EtcdWal(Path folder, List<WalFile> files) {
-        this.folder = folder;
+    private EtcdWal(Path dir, List<WalFile> files) {
+        this.dir = dir;
         this.files = files;
     }
 
@@ -41,8 +41,8 @@ public final class EtcdWal {
      *
      * @throws IOException naming the file and the record that is not as expected
      */
-    public static EtcdWal open(Path folder) throws IOException {
-        EtcdWal log = new EtcdWal(folder, WalFiles.in(folder));
+    public static EtcdWal open(Path dir) throws IOException {
+        EtcdWal log = new EtcdWal(dir, WalFiles.in(dir));
         try (WalReader reader = new WalReader(log.files)) {
             for (Record record = reader.next(); record != null; record = reader.next()) {
                 log.take(record, reader);
@@ -50,7 +50,7 @@ public final class EtcdWal {
             log.torn = reader.torn();
         }
         if (log.metadata == null) {
-            throw new WalException(folder, "has no metadata record, expected one");
+            throw new WalException(dir, "has no metadata record, expected one");
         }
         return log;
     }
@@ -86,7 +86,7 @@ public final class EtcdWal {
         try {
             return metadata == null ? Metadata.getDefaultInstance() : Metadata.parseFrom(metadata);
         } catch (InvalidProtocolBufferException e) {
-            throw new WalException(folder, "has incomplete metadata, expected the member and cluster IDs");
+            throw new WalException(dir, "has incomplete metadata, expected the member and cluster IDs");
         }
     }
 

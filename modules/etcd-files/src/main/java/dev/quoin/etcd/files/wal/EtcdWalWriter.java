@@ -26,8 +26,8 @@ public final class EtcdWalWriter implements Closeable {
     private final ChainedCrc crc = new ChainedCrc();
 
     /** Creates a log in an empty directory. */
-    public EtcdWalWriter(Path folder, Metadata owner) throws IOException {
-        file = new FileOutputStream(folder.resolve(FIRST_FILE).toFile());
+    public EtcdWalWriter(Path dir, Metadata owner) throws IOException {
+        file = new FileOutputStream(dir.resolve(FIRST_FILE).toFile());
         out = new BufferedOutputStream(file, BUFFER);
         write(WalFormat.CRC, ByteString.EMPTY);
         write(WalFormat.METADATA, owner);

@@ -22,16 +22,16 @@ final class WalFiles {
      *
      * @throws WalException if there are no files or the sequence has a gap
      */
-    static List<WalFile> in(Path folder) throws IOException {
+    static List<WalFile> in(Path dir) throws IOException {
         List<WalFile> files;
-        try (Stream<Path> all = Files.list(folder)) {
+        try (Stream<Path> all = Files.list(dir)) {
             files = all.sorted()
                     .map(WalFiles::file)
                     .filter(file -> file.sequence >= 0)
                     .toList();
         }
         if (files.isEmpty()) {
-            throw new WalException(folder, "has no .wal file, expected one or more");
+            throw new WalException(dir, "has no .wal file, expected one or more");
         }
         for (int i = 1; i < files.size(); i++) {
             long expected = files.get(i - 1).sequence + 1;

@@ -151,8 +151,8 @@ final class WalReader implements Closeable {
     private boolean hasEmptySector(byte[] bytes) {
         int at = 0;
         while (at < bytes.length) {
-            int room = (int) (WalFormat.SECTOR - (offset + WalFormat.FRAME + at) % WalFormat.SECTOR);
-            int end = Math.min(bytes.length, at + room);
+            int freeBytes = (int) (WalFormat.SECTOR - (offset + WalFormat.FRAME + at) % WalFormat.SECTOR);
+            int end = Math.min(bytes.length, at + freeBytes);
             boolean zero = true;
             for (int i = at; i < end; i++) {
                 zero &= bytes[i] == 0;

@@ -21,14 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that written files are valid and read back correctly, for any bucket content. */
 class BboltStreamTest {
     @TempDir
-    Path folder;
+    Path dir;
 
     @Test
     void roundTripsRandomBuckets() throws IOException {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
             List<TestBucket> buckets = buckets(random);
-            Path file = folder.resolve("random-" + seed);
+            Path file = dir.resolve("random-" + seed);
             TestBucket.write(file, buckets);
             assertThat(Files.size(file)).as("seed %d", seed).isEqualTo(new BboltStream(buckets).size());
             compare(file, buckets, random, "seed " + seed);
@@ -124,7 +124,7 @@ class BboltStreamTest {
             bucket.rows().put(ByteBuffer.allocate(17).putInt(i).array(), new byte[300]);
         }
         TestBucket lied = new TestBucket("key", bucket.rows(), new BucketSource.Size(2000, 600_000, 17));
-        assertThatThrownBy(() -> TestBucket.write(folder.resolve("lied"), List.of(lied)))
+        assertThatThrownBy(() -> TestBucket.write(dir.resolve("lied"), List.of(lied)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("bucket key has more rows than its declared bounds");
     }
@@ -133,7 +133,7 @@ class BboltStreamTest {
     void boundsMayBeFarTooHigh() throws IOException {
         TestBucket none = new TestBucket(
                 "none", TestBucket.named("none").rows(), new BucketSource.Size(1_000_000, 80_000_000, 17));
-        Path file = folder.resolve("none");
+        Path file = dir.resolve("none");
         TestBucket.write(file, List.of(none));
         try (BboltFile read = BboltFile.open(file)) {
             read.check();

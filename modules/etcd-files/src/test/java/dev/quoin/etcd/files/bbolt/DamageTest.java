@@ -23,7 +23,7 @@ class DamageTest {
     private static final int FIRST_LEAF = 3;
 
     @TempDir
-    Path folder;
+    Path dir;
 
     private Path file;
     private byte[] sound = new byte[0];
@@ -35,7 +35,7 @@ class DamageTest {
         for (int i = 0; i < 2000; i++) {
             bucket.rows().put(ByteBuffer.allocate(17).putInt(i).array(), new byte[200]);
         }
-        file = folder.resolve("db");
+        file = dir.resolve("db");
         TestBucket small = TestBucket.named("small");
         small.rows().put("a".getBytes(UTF_8), new byte[10]);
         TestBucket.write(file, List.of(bucket.bounded(0, 0), TestBucket.named("empty"), small.bounded(0, 0)));

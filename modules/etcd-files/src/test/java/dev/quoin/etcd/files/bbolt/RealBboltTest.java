@@ -99,7 +99,7 @@ class RealBboltTest {
         String named = System.getenv("QUOIN_PEER_BIN");
         String folders = (named == null ? "" : named + File.pathSeparator) + System.getenv("PATH");
         var found = Stream.of(folders.split(File.pathSeparator))
-                .map(folder -> Path.of(folder, "etcdutl"))
+                .map(dir -> Path.of(dir, "etcdutl"))
                 .filter(Files::isExecutable)
                 .findFirst();
         assumeTrue(found.isPresent(), "no etcdutl in QUOIN_PEER_BIN or on PATH");

@@ -33,9 +33,9 @@ record TestBucket(String text, TreeMap<byte[], byte[]> rows, Size size) implemen
         try (OutputStream out = Files.newOutputStream(file);
                 WritableByteChannel channel = Channels.newChannel(out);
                 BboltStream stream = new BboltStream(buckets)) {
-            for (ByteBuffer piece = stream.next(); piece != null; piece = stream.next()) {
-                while (piece.hasRemaining()) {
-                    channel.write(piece);
+            for (ByteBuffer chunk = stream.next(); chunk != null; chunk = stream.next()) {
+                while (chunk.hasRemaining()) {
+                    channel.write(chunk);
                 }
             }
         }

@@ -27,16 +27,16 @@ class EtcdWalTest {
     private static final int LAST_SIZE = 3000;
 
     @TempDir
-    Path folder;
+    Path dir;
 
     private Path file;
 
     @BeforeEach
     void write() throws IOException {
-        file = folder.resolve(NAME);
+        file = dir.resolve(NAME);
         Metadata owner =
                 Metadata.newBuilder().setNodeID(0xA1).setClusterID(0xB2).build();
-        try (EtcdWalWriter out = new EtcdWalWriter(folder, owner)) {
+        try (EtcdWalWriter out = new EtcdWalWriter(dir, owner)) {
             out.snapshot(Snapshot.newBuilder()
                     .setIndex(9)
                     .setTerm(2)
@@ -75,7 +75,7 @@ class EtcdWalTest {
 
     @Test
     void roundTripsLog() throws IOException {
-        EtcdWal log = EtcdWal.open(folder);
+        EtcdWal log = EtcdWal.open(dir);
         assertThat(log.owner().getNodeID()).isEqualTo(0xA1);
         assertThat(log.owner().getClusterID()).isEqualTo(0xB2);
         assertThat(log.state().getCommit()).isEqualTo(38);
@@ -95,7 +95,7 @@ class EtcdWalTest {
         byte[] whole = Files.readAllBytes(file);
         for (int cut = 1; cut < LAST_SIZE; cut += 97) {
             Files.write(file, Arrays.copyOf(whole, whole.length - cut));
-            EtcdWal log = EtcdWal.open(folder);
+            EtcdWal log = EtcdWal.open(dir);
             assertThat(log.torn()).as("cut by %d", cut).startsWith(file + ": record at byte ");
             assertThat(entries(log, 38)).containsExactly("3:39");
         }
@@ -103,14 +103,14 @@ class EtcdWalTest {
         int from = (whole.length - 1500) / 512 * 512;
         Arrays.fill(sector, from, from + 512, (byte) 0);
         Files.write(file, sector);
-        assertThat(EtcdWal.open(folder).torn()).isNotNull();
+        assertThat(EtcdWal.open(dir).torn()).isNotNull();
     }
 
     @Test
     void toleratesPreallocatedSpace() throws IOException {
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length + (1 << 20)));
-        EtcdWal log = EtcdWal.open(folder);
+        EtcdWal log = EtcdWal.open(dir);
         assertThat(log.lastIndex()).isEqualTo(39);
         assertThat(log.torn()).isNull();
     }
@@ -124,7 +124,7 @@ class EtcdWalTest {
             Files.write(file, copy);
             int changed = at;
             assertThatThrownBy(() -> {
-                        EtcdWal log = EtcdWal.open(folder);
+                        EtcdWal log = EtcdWal.open(dir);
                         // A corrupt size that points past the end of the file looks like a torn tail.
                         assertThat(log.torn()).as("byte %d", changed).isNotNull();
                         throw new WalException(file, 0, "torn, expected");
@@ -139,19 +139,19 @@ class EtcdWalTest {
 
     @Test
     void reportsMissingFiles() throws IOException {
-        Files.copy(file, folder.resolve("0000000000000002-0000000000000030.wal"));
-        assertThatThrownBy(() -> EtcdWal.open(folder))
+        Files.copy(file, dir.resolve("0000000000000002-0000000000000030.wal"));
+        assertThatThrownBy(() -> EtcdWal.open(dir))
                 .isInstanceOf(WalException.class)
                 .hasMessageContaining("has sequence number 2, expected 1");
-        Path empty = Files.createDirectory(folder.resolve("empty"));
+        Path empty = Files.createDirectory(dir.resolve("empty"));
         assertThatThrownBy(() -> EtcdWal.open(empty)).hasMessage(empty + ": has no .wal file, expected one or more");
     }
 
     /** The chain of checksums goes from file to file. */
     @Test
     void rejectsFileOfAnotherLog() throws IOException {
-        Files.copy(file, folder.resolve("0000000000000001-0000000000000030.wal"));
-        assertThatThrownBy(() -> EtcdWal.open(folder))
+        Files.copy(file, dir.resolve("0000000000000001-0000000000000030.wal"));
+        assertThatThrownBy(() -> EtcdWal.open(dir))
                 .isInstanceOf(WalException.class)
                 .hasMessageContaining(
                         "0000000000000001-0000000000000030.wal: record at byte 0: checksum is 0, expected");

@@ -25,9 +25,9 @@ final class AdminLink implements AutoCloseable {
      *
      * @throws ClusterException with Kafka's error as its cause; the reason is {@code IO} if a retry may succeed
      */
-    <T> T ask(Function<Admin, KafkaFuture<T>> question) {
+    <T> T call(Function<Admin, KafkaFuture<T>> request) {
         try {
-            return question.apply(client()).get();
+            return request.apply(client()).get();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw brokers.failure(cause instanceof RetriableException ? Reason.IO : Reason.UNSUPPORTED, cause);

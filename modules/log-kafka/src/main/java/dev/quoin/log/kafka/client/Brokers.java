@@ -22,10 +22,10 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  *
  * @param servers the bootstrap brokers
  * @param client the client ID
- * @param patience the total timeout of a request
+ * @param timeout the total timeout of a request
  * @param others additional settings from the operator's file, such as credentials and certificates
  */
-public record Brokers(List<String> servers, String client, Duration patience, Map<String, String> others) {
+public record Brokers(List<String> servers, String client, Duration timeout, Map<String, String> others) {
     /** The request size limit, which exceeds the log's maximum record size. */
     private static final int MAX_REQUEST_BYTES = 17 << 20;
 
@@ -34,7 +34,7 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
      *
      * @throws ConfigException if an address or the file is invalid
      */
-    public static Brokers of(List<String> servers, String client, Duration patience, Optional<Path> file) {
+    public static Brokers of(List<String> servers, String client, Duration timeout, Optional<Path> file) {
         for (String server : servers) {
             if (!server.matches(".+:\\d{1,5}")) {
                 throw new ConfigException("--kafka-servers: not of the form host:port: " + server);
@@ -44,11 +44,11 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
             throw new ConfigException("--kafka-servers names no broker");
         }
         return new Brokers(
-                servers, client, patience, file.map(PropertiesFile::read).orElse(Map.of()));
+                servers, client, timeout, file.map(PropertiesFile::read).orElse(Map.of()));
     }
 
     private Map<String, Object> settings(Map<String, Object> own) {
-        int millis = (int) patience.toMillis();
+        int millis = (int) timeout.toMillis();
         Map<String, Object> all = new HashMap<>(Map.of(
                 "bootstrap.servers",
                 servers,
@@ -67,13 +67,13 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
 
     /** Creates an admin client. */
     public Admin admin() {
-        Map<String, Object> settings = settings(Map.of("default.api.timeout.ms", (int) patience.toMillis()));
+        Map<String, Object> settings = settings(Map.of("default.api.timeout.ms", (int) timeout.toMillis()));
         return make(() -> Admin.create(settings));
     }
 
     /** Creates a producer. */
     public KafkaProducer<byte[], byte[]> producer() {
-        int millis = (int) patience.toMillis();
+        int millis = (int) timeout.toMillis();
         Map<String, Object> own = Map.of(
                 "acks",
                 "all",
@@ -98,7 +98,7 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
     public KafkaConsumer<byte[], byte[]> consumer() {
         Map<String, Object> own = Map.of(
                 "default.api.timeout.ms",
-                (int) patience.toMillis(),
+                (int) timeout.toMillis(),
                 "allow.auto.create.topics",
                 false,
                 "auto.offset.reset",
@@ -130,7 +130,7 @@ public record Brokers(List<String> servers, String client, Duration patience, Ma
 
     /** Wraps a Kafka error in an exception that names the brokers. */
     public ClusterException failure(Reason reason, Throwable cause) {
-        String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("no response");
-        return new ClusterException(reason, String.valueOf(failure(reason, said).getMessage()), cause);
+        String message = String.valueOf(cause.getMessage()).lines().findFirst().orElse("no response");
+        return new ClusterException(reason, String.valueOf(failure(reason, message).getMessage()), cause);
     }
 }

@@ -63,7 +63,7 @@ public final class Topic implements AutoCloseable {
     private boolean exists() {
         Collection<TopicDescription> found;
         try {
-            found = admin.ask(client ->
+            found = admin.call(client ->
                             client.describeTopics(List.of(partition.topic())).allTopicNames())
                     .values();
         } catch (ClusterException e) {
@@ -83,7 +83,7 @@ public final class Topic implements AutoCloseable {
     private void create() {
         NewTopic made = new NewTopic(partition.topic(), 1, replicas).configs(settings.forNew());
         try {
-            admin.ask(client -> client.createTopics(List.of(made)).all());
+            admin.call(client -> client.createTopics(List.of(made)).all());
         } catch (ClusterException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw e;
@@ -96,7 +96,7 @@ public final class Topic implements AutoCloseable {
     private void examine() {
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, partition.topic());
         Map<String, String> actual = new HashMap<>();
-        admin.ask(client -> client.describeConfigs(List.of(topic)).all())
+        admin.call(client -> client.describeConfigs(List.of(topic)).all())
                 .values()
                 .forEach(config -> config.entries().forEach(entry -> actual.put(entry.name(), entry.value())));
         String missing = settings.missing(actual);
@@ -111,7 +111,7 @@ public final class Topic implements AutoCloseable {
 
     /** Returns the position of the last record, or 0. */
     public long end() {
-        return admin.ask(client -> client.listOffsets(Map.of(partition, OffsetSpec.latest()))
+        return admin.call(client -> client.listOffsets(Map.of(partition, OffsetSpec.latest()))
                         .partitionResult(partition))
                 .offset();
     }

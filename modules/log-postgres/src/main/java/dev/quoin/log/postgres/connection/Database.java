@@ -19,24 +19,24 @@ import org.postgresql.Driver;
  * The database's address and credentials.
  *
  * @param url the JDBC URL, without a password
- * @param place hosts, ports and database name, for messages
+ * @param location hosts, ports and database name, for messages
  * @param user the login name, or empty for the driver's default
  * @param passwordFile the password file, read for each connection so that passwords can be rotated
- * @param patience the response timeout, after which a connection counts as broken
+ * @param timeout the response timeout, after which a connection counts as broken
  */
 public record Database(
-        String url, String place, Optional<String> user, Optional<Path> passwordFile, Duration patience) {
+        String url, String location, Optional<String> user, Optional<Path> passwordFile, Duration timeout) {
     private static final String SCHEME = "jdbc:postgresql://";
 
     /** The SQLSTATE for invalid authorization. */
-    private static final String NOT_LET_IN = "28000";
+    private static final String INVALID_AUTHORIZATION = "28000";
 
     /**
      * Parses the URL.
      *
      * @throws ConfigException if it is invalid or contains a password; the message never includes the password
      */
-    public static Database of(String url, Optional<String> user, Optional<Path> passwordFile, Duration patience) {
+    public static Database of(String url, Optional<String> user, Optional<Path> passwordFile, Duration timeout) {
         Properties parts = url.startsWith(SCHEME) ? Driver.parseURL(url, new Properties()) : null;
         if (parts == null) {
             throw new ConfigException("--postgres-url is not of the form " + SCHEME + "db1,db2/quoin");
@@ -45,10 +45,10 @@ public record Database(
             throw new ConfigException("--postgres-url contains a password, which other users "
                     + "can see: use --postgres-password-file instead");
         }
-        return new Database(url, place(parts), user, passwordFile, patience);
+        return new Database(url, location(parts), user, passwordFile, timeout);
     }
 
-    private static String place(Properties parts) {
+    private static String location(Properties parts) {
         String[] hosts = parts.getProperty("PGHOST", "localhost").split(",", -1);
         String[] ports = parts.getProperty("PGPORT", "5432").split(",", -1);
         return IntStream.range(0, hosts.length)
@@ -62,7 +62,7 @@ public record Database(
      * @param client the connection's application name
      */
     Connection connect(String client) throws SQLException {
-        String seconds = String.valueOf(patience.toSeconds());
+        String seconds = String.valueOf(timeout.toSeconds());
         Properties how = new Properties();
         how.setProperty("ApplicationName", client);
         how.setProperty("connectTimeout", seconds);
@@ -89,18 +89,18 @@ public record Database(
         try {
             return Files.readString(file).stripTrailing();
         } catch (IOException e) {
-            throw new SQLException("cannot read the password in " + file, NOT_LET_IN, e);
+            throw new SQLException("cannot read the password in " + file, INVALID_AUTHORIZATION, e);
         }
     }
 
     /** Creates an exception that names the database. */
     public ClusterException failure(Reason reason, String what) {
-        return new ClusterException(reason, "PostgreSQL at " + place + ": " + what);
+        return new ClusterException(reason, "PostgreSQL at " + location + ": " + what);
     }
 
     /** Wraps a database or driver error in an exception that names the database. */
     public ClusterException failure(Reason reason, SQLException cause) {
         String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("no response");
-        return new ClusterException(reason, "PostgreSQL at " + place + ": " + said, cause);
+        return new ClusterException(reason, "PostgreSQL at " + location + ": " + said, cause);
     }
 }

@@ -29,7 +29,7 @@ public final class Link implements AutoCloseable {
     /**
      * Terminates this client's earlier sessions. Those left blocked would gradually exhaust the server's connections.
      */
-    private static final String END_FORMER = """
+    private static final String TERMINATE_PREVIOUS = """
             SELECT pg_terminate_backend(pid) FROM pg_stat_activity
             WHERE application_name = ? AND usename = current_user AND pid <> pg_backend_pid()""";
 
@@ -80,10 +80,10 @@ public final class Link implements AutoCloseable {
 
     private void begin(Connection open) throws SQLException {
         try (Statement session = open.createStatement();
-                PreparedStatement former = open.prepareStatement(END_FORMER)) {
-            session.execute(SESSION.formatted(Math.max(1, database.patience().toSeconds() / 2)));
-            former.setString(1, client);
-            former.execute();
+                PreparedStatement terminate = open.prepareStatement(TERMINATE_PREVIOUS)) {
+            session.execute(SESSION.formatted(Math.max(1, database.timeout().toSeconds() / 2)));
+            terminate.setString(1, client);
+            terminate.execute();
             preparation.prepare(open);
         } catch (SQLException | RuntimeException e) {
             drop();

@@ -22,7 +22,7 @@ public final class SqlStates {
     }
 
     /** Returns true if a retry may succeed without a configuration change. */
-    public static boolean mayPass(SQLException failure) {
+    public static boolean isTransient(SQLException failure) {
         // Class 53 is a lack of connections, memory or disk space.
         return isUnsure(failure) || String.valueOf(failure.getSQLState()).startsWith("53");
     }

@@ -8,5 +8,5 @@ record CallService(
         MethodTable methods,
         Authenticator authenticator,
         TransportLimits limits,
-        LargePieces pieces,
+        ChunkPool chunks,
         RequestMemory requests) {}

@@ -14,14 +14,14 @@ public final class ClientTransportSettings {
     /** The cap on open streams per connection, also under etcd's default of no limit. More is an attack or a bug. */
     private static final int MAX_STREAMS = 65_536;
 
-    private static final String MOST = "2147483647";
+    private static final String MAX_VALUE = "2147483647";
     private static final String STREAM_WINDOW = "stream-window";
     private static final String CONNECTION_WINDOW = "connection-window";
     private static final String MAX_HEADER_LIST = "max-header-list";
     private static final String MAX_HELD = "max-held-requests";
     private static final String MAX_HELD_BY_ALL = "max-held-requests-in-all";
     private static final String MAX_QUEUED = "max-queued-responses";
-    private static final String MAX_ANSWERS = "max-large-responses";
+    private static final String MAX_RESPONSES = "max-large-responses";
 
     private final ConfigValues values;
 
@@ -38,19 +38,19 @@ public final class ClientTransportSettings {
                         ConfigType.BYTES,
                         "1MiB",
                         "HTTP/2 receive window per stream.",
-                        ConfigRange.between("65535", MOST))
+                        ConfigRange.between("65535", MAX_VALUE))
                 .key(
                         CONNECTION_WINDOW,
                         ConfigType.BYTES,
                         "4MiB",
                         "HTTP/2 receive window per connection.",
-                        ConfigRange.between("65535", MOST))
+                        ConfigRange.between("65535", MAX_VALUE))
                 .key(
                         MAX_HEADER_LIST,
                         ConfigType.BYTES,
                         "256KiB",
                         "Maximum size of the request headers.",
-                        ConfigRange.between("1024", MOST))
+                        ConfigRange.between("1024", MAX_VALUE))
                 .size(
                         MAX_HELD,
                         MemoryShare.atMostDefault(MemoryPart.MESSAGES, 4),
@@ -71,7 +71,7 @@ public final class ClientTransportSettings {
                         "Unsent responses of a connection, in bytes, above which its new calls are refused.",
                         ConfigRange.any())
                 .size(
-                        MAX_ANSWERS,
+                        MAX_RESPONSES,
                         MemoryShare.of(MemoryPart.ANSWERS, 1),
                         "256MiB",
                         "Memory for large responses of all connections. Above 50% usage, responses are"
@@ -86,8 +86,8 @@ public final class ClientTransportSettings {
     }
 
     /** Returns the limit in bytes on large responses, across all connections. */
-    long maxAnswerBytes() {
-        return values.number(MAX_ANSWERS);
+    long maxResponseBytes() {
+        return values.number(MAX_RESPONSES);
     }
 
     private int integer(String key) {

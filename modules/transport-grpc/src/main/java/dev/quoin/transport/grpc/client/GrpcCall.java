@@ -81,11 +81,11 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
 
     @Override
     public final ByteBuffer allocate(int size) {
-        LargePieces pieces = pieces();
-        if (pieces.areUsedUp(size) && mayBeRefused()) {
+        ChunkPool chunks = chunks();
+        if (chunks.isExhausted(size) && mayBeRefused()) {
             queue().execute(this::refuse);
         }
-        return lend(pieces, size);
+        return lend(chunks, size);
     }
 
     @Override
@@ -107,8 +107,8 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         return false;
     }
 
-    final LargePieces pieces() {
-        return client.service().pieces();
+    final ChunkPool chunks() {
+        return client.service().chunks();
     }
 
     // ---- for subclasses; event loop only
@@ -124,7 +124,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
     }
 
     /** Notifies the handler that its call was canceled. */
-    abstract void told();
+    abstract void notifyCancelled();
 
     /** Returns true if the handler has already ended the call, and so gets no more callbacks. */
     abstract boolean isEndedByHandler();
@@ -134,16 +134,16 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         if (isClosed() || cancelled) {
             return;
         }
-        boolean tell = !isEndedByHandler();
+        boolean notifyHandler = !isEndedByHandler();
         cancelled = true;
-        if (pendingBytes() > 0 || !tell || isInsideMessage()) {
+        if (pendingBytes() > 0 || !notifyHandler || isInsideMessage()) {
             // A status cannot follow a partly sent message.
             reset(Http2Error.CANCEL);
         } else {
             endWith(code, message);
         }
-        if (tell) {
-            told();
+        if (notifyHandler) {
+            notifyCancelled();
         }
     }
 
@@ -232,7 +232,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         if (!cancelled) {
             cancelled = true;
             if (!isEndedByHandler()) {
-                told();
+                notifyCancelled();
             }
         }
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcProtocol implements CarriesHttp {
     private static final long TRIM_SECONDS = 5;
 
-    private final LargePieces pieces;
+    private final ChunkPool chunks;
     private final CallService service;
     private final Http2Options options;
     private final HeldMemory memory;
@@ -30,12 +30,12 @@ public final class GrpcProtocol implements CarriesHttp {
     /** Creates the protocol for the context's methods. */
     public GrpcProtocol(ClientTransportContext context, ClientTransportSettings config) {
         Tuning tuning = Tuning.of(KnobSettings.ofProcess());
-        pieces = new LargePieces(config.maxAnswerBytes(), tuning);
+        chunks = new ChunkPool(config.maxResponseBytes(), tuning);
         service = new CallService(
                 new MethodTable(context.handler()),
                 context.authenticator(),
                 context.limits(),
-                pieces,
+                chunks,
                 new RequestMemory(config.maxHeldBytes()));
         options = config.http2(context.limits());
         memory = new HeldMemory(config.maxHeldBytes());
@@ -58,7 +58,7 @@ public final class GrpcProtocol implements CarriesHttp {
 
     @Override
     public void start(EventLoops loops) {
-        loops.group().scheduleWithFixedDelay(pieces::trim, TRIM_SECONDS, TRIM_SECONDS, TimeUnit.SECONDS);
+        loops.group().scheduleWithFixedDelay(chunks::trim, TRIM_SECONDS, TRIM_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
@@ -85,6 +85,6 @@ public final class GrpcProtocol implements CarriesHttp {
 
     @Override
     public void close() {
-        pieces.close();
+        chunks.close();
     }
 }

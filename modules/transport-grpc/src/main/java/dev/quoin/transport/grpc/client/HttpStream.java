@@ -60,7 +60,7 @@ final class HttpStream extends Http2Stream {
         EmbeddedChannel channel = new EmbeddedChannel() {
             @Override
             protected void handleOutboundMessage(Object message) {
-                answer(message);
+                response(message);
             }
         };
         inner = channel;
@@ -125,7 +125,7 @@ final class HttpStream extends Http2Stream {
         }
     }
 
-    private void answer(Object message) {
+    private void response(Object message) {
         try {
             if (isClosed()) {
                 return;

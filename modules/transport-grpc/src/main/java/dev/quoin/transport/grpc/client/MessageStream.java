@@ -26,8 +26,8 @@ abstract class MessageStream extends Http2Stream {
         return connection().channel().alloc();
     }
 
-    final ByteBuffer lend(LargePieces pieces, int size) {
-        return memory.allocate(pieces, allocator(), size);
+    final ByteBuffer lend(ChunkPool chunks, int size) {
+        return memory.allocate(chunks, allocator(), size);
     }
 
     /**

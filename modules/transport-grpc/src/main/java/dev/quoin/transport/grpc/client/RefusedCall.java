@@ -6,16 +6,16 @@ import io.netty.buffer.ByteBuf;
 
 /** A call that is refused on the basis of its headers alone. */
 final class RefusedCall extends Http2Stream {
-    private final byte[] answer;
+    private final byte[] response;
 
-    RefusedCall(Http2Connection connection, int id, byte[] answer) {
+    RefusedCall(Http2Connection connection, int id, byte[] response) {
         super(connection, id);
-        this.answer = answer;
+        this.response = response;
     }
 
     @Override
     protected void opened() {
-        sendTrailers(answer);
+        sendTrailers(response);
     }
 
     @Override

@@ -28,7 +28,7 @@ final class StreamingCall extends GrpcCall {
     private int received;
     private int owed;
     private boolean lastCame;
-    private boolean halfCloseTold;
+    private boolean halfCloseReported;
     private boolean ending;
 
     /** The bytes of a large message that are still to be sent. */
@@ -100,7 +100,7 @@ final class StreamingCall extends GrpcCall {
                     "cardinality violation: received multiple request messages for non-client-streaming RPC");
             return;
         }
-        tell(to -> to.onMessage(message));
+        notifyHandler(to -> to.onMessage(message));
     }
 
     /** Returns flow control credit for delivered messages, and reports a half-close to the handler. */
@@ -116,7 +116,7 @@ final class StreamingCall extends GrpcCall {
             owed = waiting;
             consumed(done);
         }
-        if (lastCame && !halfCloseTold) {
+        if (lastCame && !halfCloseReported) {
             halfClose();
         }
     }
@@ -127,8 +127,8 @@ final class StreamingCall extends GrpcCall {
                     StatusCode.INTERNAL,
                     "cardinality violation: received no request message from non-client-streaming RPC");
         } else if (keptBytes() == 0) {
-            halfCloseTold = true;
-            tell(CallListener::onHalfClose);
+            halfCloseReported = true;
+            notifyHandler(CallListener::onHalfClose);
         } else if (wanted > 0) {
             endFromOutside(StatusCode.INTERNAL, "unexpected EOF");
         }
@@ -163,7 +163,7 @@ final class StreamingCall extends GrpcCall {
             long before = pendingBytes();
             beginResponse();
             beginMessage(size);
-            tellReady(backlog.queued(MessageMemory.PREFIX, pendingBytes() - before));
+            notifyReady(backlog.queued(MessageMemory.PREFIX, pendingBytes() - before));
         }
     }
 
@@ -198,15 +198,15 @@ final class StreamingCall extends GrpcCall {
         } else {
             respond(message);
         }
-        tellReady(backlog.queued(size, pendingBytes() - before));
+        notifyReady(backlog.queued(size, pendingBytes() - before));
     }
 
     @Override
     protected void drained() {
-        tellReady(backlog.drainedTo(pendingBytes()));
+        notifyReady(backlog.drainedTo(pendingBytes()));
     }
 
-    private void tellReady(boolean again) {
+    private void notifyReady(boolean again) {
         if (again) {
             // Defer the callback, because this may run inside the handler's own send.
             queue().execute(this::ready);
@@ -215,7 +215,7 @@ final class StreamingCall extends GrpcCall {
 
     private void ready() {
         if (!isOver() && isReady()) {
-            tell(CallListener::onReady);
+            notifyHandler(CallListener::onReady);
         }
     }
 
@@ -252,13 +252,13 @@ final class StreamingCall extends GrpcCall {
     }
 
     /** Calls the handler. An exception ends the call, not the connection. */
-    private void tell(Telling telling) {
+    private void notifyHandler(Telling telling) {
         CallListener to = listener;
         if (to == null) {
             return;
         }
         try {
-            telling.tell(to);
+            telling.notifyHandler(to);
         } catch (RuntimeException | Error e) {
             handlerFailed(e);
         }
@@ -271,8 +271,8 @@ final class StreamingCall extends GrpcCall {
     }
 
     @Override
-    void told() {
-        tell(CallListener::onCancel);
+    void notifyCancelled() {
+        notifyHandler(CallListener::onCancel);
     }
 
     @Override
@@ -281,6 +281,6 @@ final class StreamingCall extends GrpcCall {
     }
 
     private interface Telling {
-        void tell(CallListener listener);
+        void notifyHandler(CallListener listener);
     }
 }

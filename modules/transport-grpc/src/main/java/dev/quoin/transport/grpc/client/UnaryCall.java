@@ -28,9 +28,9 @@ final class UnaryCall extends GrpcCall implements Runnable {
     private @Nullable Object response;
     private StatusCode code = StatusCode.OK;
     private String text = "";
-    private volatile boolean answered;
+    private volatile boolean responded;
     /** Null unless the response is sent in chunks. */
-    private volatile @Nullable PiecewiseResponse pieces;
+    private volatile @Nullable ChunkedResponse chunks;
 
     UnaryCall(CallOpener client, Http2Connection connection, int id, CallHead head, UnaryHandler handler) {
         super(client, connection, id, head);
@@ -122,9 +122,9 @@ final class UnaryCall extends GrpcCall implements Runnable {
 
     @Override
     public boolean sendInPieces(int size, CallListener listener) {
-        if (!answered && response == null) {
-            PiecewiseResponse begun = new PiecewiseResponse(this, size, listener);
-            pieces = begun;
+        if (!responded && response == null) {
+            ChunkedResponse begun = new ChunkedResponse(this, size, listener);
+            chunks = begun;
             queue().execute(begun::begin);
         }
         return true;
@@ -141,8 +141,8 @@ final class UnaryCall extends GrpcCall implements Runnable {
     }
 
     private void keep(Object message) {
-        PiecewiseResponse begun = pieces;
-        if (answered || isCancelled()) {
+        ChunkedResponse begun = chunks;
+        if (responded || isCancelled()) {
             drop(message);
         } else if (begun != null) {
             begun.send(message);
@@ -156,14 +156,14 @@ final class UnaryCall extends GrpcCall implements Runnable {
 
     @Override
     public void close(StatusCode status, String message) {
-        if (answered) {
+        if (responded) {
             return;
         }
         takeBack();
         code = status;
         text = message;
-        answered = true;
-        if (queue().isCurrent() && pieces == null) {
+        responded = true;
+        if (queue().isCurrent() && chunks == null) {
             run();
         } else {
             queue().execute(this);
@@ -188,7 +188,7 @@ final class UnaryCall extends GrpcCall implements Runnable {
         if (message != null) {
             respond(message);
         }
-        PiecewiseResponse begun = pieces;
+        ChunkedResponse begun = chunks;
         if (begun != null && !begun.isComplete()) {
             // A status cannot follow a partly sent message.
             reset(Http2Error.INTERNAL_ERROR);
@@ -198,7 +198,7 @@ final class UnaryCall extends GrpcCall implements Runnable {
     }
 
     /** Sends the headers and the message size. The chunks follow. */
-    void beginPieces(int size) {
+    void beginChunks(int size) {
         beginResponse();
         beginMessage(size);
     }
@@ -211,20 +211,20 @@ final class UnaryCall extends GrpcCall implements Runnable {
 
     @Override
     public boolean isReady() {
-        PiecewiseResponse begun = pieces;
-        return !answered && !isCancelled() && (begun == null ? !pieces().areShort() : begun.isReady());
+        ChunkedResponse begun = chunks;
+        return !responded && !isCancelled() && (begun == null ? !chunks().isLow() : begun.isReady());
     }
 
     @Override
     boolean isInsideMessage() {
-        PiecewiseResponse begun = pieces;
+        ChunkedResponse begun = chunks;
         return begun != null && begun.isInsideMessage();
     }
 
     /** Never refuses a chunked response that has started. */
     @Override
     boolean mayBeRefused() {
-        return pieces == null;
+        return chunks == null;
     }
 
     /** Does nothing: the single request message is delivered automatically. */
@@ -232,8 +232,8 @@ final class UnaryCall extends GrpcCall implements Runnable {
     public void request(int messages) {}
 
     @Override
-    void told() {
-        PiecewiseResponse begun = pieces;
+    void notifyCancelled() {
+        ChunkedResponse begun = chunks;
         if (begun != null) {
             begun.cancelled();
         }
@@ -246,7 +246,7 @@ final class UnaryCall extends GrpcCall implements Runnable {
 
     @Override
     protected void drained() {
-        PiecewiseResponse begun = pieces;
+        ChunkedResponse begun = chunks;
         if (begun != null) {
             begun.drainedTo(pendingBytes());
         }

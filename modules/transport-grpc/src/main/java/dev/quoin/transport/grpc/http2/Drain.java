@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Drain {
     private static final long PING = 0x676f_2061_7761_7921L;
-    private static final int ANSWER_SECONDS = 5;
+    private static final int ACK_TIMEOUT_SECONDS = 5;
 
     private final Http2Connection connection;
     private boolean begun;
@@ -31,10 +31,10 @@ final class Drain {
         connection.output().goAway(Integer.MAX_VALUE, Http2Error.NO_ERROR, "graceful_stop");
         connection.output().ping(false, PING);
         connection.touched();
-        timer = connection.loop().eventLoop().schedule(this::announceLast, ANSWER_SECONDS, TimeUnit.SECONDS);
+        timer = connection.loop().eventLoop().schedule(this::announceLast, ACK_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    void answered(long data) {
+    void acknowledged(long data) {
         if (begun && data == PING) {
             announceLast();
         }

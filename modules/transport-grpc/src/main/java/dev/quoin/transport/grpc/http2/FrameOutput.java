@@ -32,20 +32,20 @@ final class FrameOutput {
     private static final int NEXT_CHUNK = 16384;
 
     /** A chunk with less free space than this is not worth keeping. */
-    private static final int LEAST_REST = 256;
+    private static final int MIN_FREE_BYTES = 256;
 
     private final ChannelHandlerContext ctx;
     private @Nullable ByteBuf chunk;
     private boolean batch;
     private boolean tellsTable;
-    private boolean toldTable;
+    private boolean tableSizeAnnounced;
 
     FrameOutput(ChannelHandlerContext ctx) {
         this.ctx = ctx;
     }
 
     /** Returns a chunk with space for this many bytes. The caller must write exactly that many. */
-    private ByteBuf room(int bytes) {
+    private ByteBuf chunkWithSpace(int bytes) {
         ByteBuf current = chunk;
         if (current != null && current.writableBytes() >= bytes) {
             return current;
@@ -60,7 +60,7 @@ final class FrameOutput {
     }
 
     private ByteBuf frame(int length, int type, int flags, int streamId, int bytesHere) {
-        ByteBuf out = room(HEADER + bytesHere);
+        ByteBuf out = chunkWithSpace(HEADER + bytesHere);
         // Write the length, type, flags and first three bytes of the stream ID at once.
         out.writeLong(((long) length << 40) | ((long) type << 32) | ((long) flags << 24) | (streamId >>> 8));
         out.writeByte(streamId);
@@ -83,8 +83,8 @@ final class FrameOutput {
      * the table is unused (RFC 7541, section 4.2). The size is set to 0, so one update is enough.
      */
     void shrinkHeaderTable() {
-        tellsTable = !toldTable;
-        toldTable = true;
+        tellsTable = !tableSizeAnnounced;
+        tableSizeAnnounced = true;
     }
 
     /** Begins a DATA frame. The caller must immediately write the whole payload into the returned buffer. */
@@ -99,7 +99,7 @@ final class FrameOutput {
 
     /** Appends payload bytes by copying them. */
     void copy(ByteBuf from, int length) {
-        room(length).writeBytes(from, length);
+        chunkWithSpace(length).writeBytes(from, length);
     }
 
     /** Appends payload bytes without copying, and takes ownership of the buffer. */
@@ -114,7 +114,7 @@ final class FrameOutput {
      */
     private void handOverWritten() {
         ByteBuf current = chunk;
-        if (current == null || current.writableBytes() < LEAST_REST) {
+        if (current == null || current.writableBytes() < MIN_FREE_BYTES) {
             handOver();
         } else if (current.isReadable()) {
             ctx.write(current.readRetainedSlice(current.readableBytes()), ctx.voidPromise());

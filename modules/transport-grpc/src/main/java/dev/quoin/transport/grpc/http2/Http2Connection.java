@@ -37,7 +37,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
      * The time for which a connection stays throttled after its last wait. A throttled client always appears to be
      * within the rate limits.
      */
-    private static final long GIVING_WAY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long THROTTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The initial stream window under backpressure: enough for reads, lease renewals and watch requests. */
     public static final int NARROW_STREAM_WINDOW = 8192;
@@ -171,8 +171,8 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         return frames.lastStreamId();
     }
 
-    void pingAnswered(long data) {
-        drain.answered(data);
+    void pingAcknowledged(long data) {
+        drain.acknowledged(data);
     }
 
     /** Records that a stream has written a frame. */
@@ -240,7 +240,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     }
 
     /** Throttles an abusive connection: from now on its frames wait for a time slice. */
-    void giveWay() {
+    void throttle() {
         if (turnstile == null) {
             gaveWay = System.nanoTime();
             turnstile = Turnstile.forMisuse(ctx.channel(), loop);
@@ -272,7 +272,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     }
 
     private void goOnAsOthers() {
-        if (turnstile != null && System.nanoTime() - gaveWay > GIVING_WAY_NANOS && frames.isCalm()) {
+        if (turnstile != null && System.nanoTime() - gaveWay > THROTTLE_NANOS && frames.isCalm()) {
             turnstile.leave();
             turnstile = null;
         }

@@ -20,7 +20,7 @@ public abstract class Http2Stream {
     private boolean remoteEnded;
     private boolean closed;
     private boolean inLine;
-    private @Nullable ArrayDeque<ByteBuf> pieces;
+    private @Nullable ArrayDeque<ByteBuf> chunks;
     private long pending;
     private byte @Nullable [] trailers;
 
@@ -94,10 +94,10 @@ public abstract class Http2Stream {
             bytes.release();
             return;
         }
-        if (pieces == null) {
-            pieces = new ArrayDeque<>(4);
+        if (chunks == null) {
+            chunks = new ArrayDeque<>(4);
         }
-        pieces.add(bytes);
+        chunks.add(bytes);
         pending += length;
         connection.sender().queued(length);
         joinLine();
@@ -196,7 +196,7 @@ public abstract class Http2Stream {
         connection.output().dataHeader(id, length);
         int left = length;
         while (left > 0) {
-            left -= writePiece(left);
+            left -= writeChunk(left);
         }
         pending -= length;
         sendWindow -= length;
@@ -206,17 +206,17 @@ public abstract class Http2Stream {
     }
 
     @SuppressWarnings("NullAway") // pending > 0 implies that a chunk is queued
-    private int writePiece(int atMost) {
-        ByteBuf piece = pieces.peek();
-        int length = Math.min(atMost, piece.readableBytes());
-        boolean whole = length == piece.readableBytes();
+    private int writeChunk(int atMost) {
+        ByteBuf chunk = chunks.peek();
+        int length = Math.min(atMost, chunk.readableBytes());
+        boolean whole = length == chunk.readableBytes();
         if (length <= COPY_MAX) {
-            connection.output().copy(piece, length);
+            connection.output().copy(chunk, length);
             if (whole) {
-                pieces.remove().release();
+                chunks.remove().release();
             }
         } else {
-            connection.output().pass(whole ? pieces.remove() : piece.readRetainedSlice(length));
+            connection.output().pass(whole ? chunks.remove() : chunk.readRetainedSlice(length));
         }
         return length;
     }
@@ -247,9 +247,9 @@ public abstract class Http2Stream {
     }
 
     private void dropPending() {
-        if (pieces != null) {
-            pieces.forEach(ByteBuf::release);
-            pieces.clear();
+        if (chunks != null) {
+            chunks.forEach(ByteBuf::release);
+            chunks.clear();
         }
         connection.sender().queued(-pending);
         pending = 0;

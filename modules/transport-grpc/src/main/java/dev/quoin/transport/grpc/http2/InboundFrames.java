@@ -29,7 +29,7 @@ final class InboundFrames implements Http2FrameListener {
     private static final int MAX_RESETS = 10_000;
 
     /** The connection is throttled above this rate per second of resets and of frames for refused requests. */
-    private static final int MAX_IN_VAIN = 100;
+    private static final int MAX_WASTED_FRAMES = 100;
 
     /** The limit per second on SETTINGS, PRIORITY, GOAWAY and ping acknowledgments. A client needs only a few. */
     private static final int MAX_HOUSEKEEPING = 1000;
@@ -41,7 +41,7 @@ final class InboundFrames implements Http2FrameListener {
     private final Http2Options options;
     private final ReceiveWindow window;
     private final FrameRate resets = new FrameRate(MAX_RESETS);
-    private final FrameRate inVain = new FrameRate(MAX_IN_VAIN);
+    private final FrameRate wastedFrames = new FrameRate(MAX_WASTED_FRAMES);
     private final FrameRate housekeeping = new FrameRate(MAX_HOUSEKEEPING);
     private final FrameRate windowUpdates = new FrameRate(MAX_WINDOW_UPDATES);
     private int lastStreamId;
@@ -60,12 +60,12 @@ final class InboundFrames implements Http2FrameListener {
 
     /** Returns true if the rate of resets and discarded frames is within the limit again. */
     boolean isCalm() {
-        return inVain.isCalm(System.nanoTime());
+        return wastedFrames.isCalm(System.nanoTime());
     }
 
-    private void countInVain() {
-        if (inVain.exceeded(System.nanoTime())) {
-            connection.giveWay();
+    private void countWasted() {
+        if (wastedFrames.exceeded(System.nanoTime())) {
+            connection.throttle();
         }
     }
 
@@ -162,7 +162,7 @@ final class InboundFrames implements Http2FrameListener {
         Http2Stream stream = connection.streams().get(streamId);
         if (stream == null) {
             requireOnceOpen(streamId);
-            countInVain();
+            countWasted();
         } else if (stream.hasRemoteEnded()) {
             resetStream(streamId, Http2Error.STREAM_CLOSED);
         } else if (!stream.receive(length)) {
@@ -216,7 +216,7 @@ final class InboundFrames implements Http2FrameListener {
     public void onRstStreamRead(ChannelHandlerContext ctx, int streamId, long errorCode) throws Http2Exception {
         requireSettings();
         requireCalm(resets, "too_many_resets");
-        countInVain();
+        countWasted();
         Http2Stream stream = connection.streams().get(streamId);
         if (stream == null) {
             requireOnceOpen(streamId);
@@ -303,7 +303,7 @@ final class InboundFrames implements Http2FrameListener {
     public void onPingAckRead(ChannelHandlerContext ctx, long data) throws Http2Exception {
         requireSettings();
         requireCalm(housekeeping, "too_many_frames");
-        connection.pingAnswered(data);
+        connection.pingAcknowledged(data);
     }
 
     @Override

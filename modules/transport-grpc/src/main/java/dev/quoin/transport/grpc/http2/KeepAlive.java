@@ -10,7 +10,7 @@ final class KeepAlive {
     private final long interval;
     private final long timeout;
     private boolean heard;
-    private boolean awaitingAnswer;
+    private boolean awaitingAck;
     private @Nullable Future<?> timer;
 
     KeepAlive(Http2Connection connection) {
@@ -28,8 +28,8 @@ final class KeepAlive {
     /** Records input from the client. */
     void heard() {
         heard = true;
-        if (awaitingAnswer) {
-            awaitingAnswer = false;
+        if (awaitingAck) {
+            awaitingAck = false;
             stop();
             start();
         }
@@ -41,7 +41,7 @@ final class KeepAlive {
             start();
             return;
         }
-        awaitingAnswer = true;
+        awaitingAck = true;
         connection.output().ping(false, 0);
         connection.touched();
         schedule(timeout, this::expire);

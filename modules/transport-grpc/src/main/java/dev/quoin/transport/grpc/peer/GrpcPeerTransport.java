@@ -28,7 +28,7 @@ import dev.quoin.transport.grpc.peer.etcd.EtcdPeer;
 import dev.quoin.transport.grpc.peer.etcd.EtcdProtocol;
 import dev.quoin.transport.grpc.peer.etcd.EtcdReception;
 import dev.quoin.transport.grpc.peer.etcd.EtcdSnapshotSender;
-import dev.quoin.transport.grpc.peer.stream.PeerFigures;
+import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import dev.quoin.transport.grpc.peer.stream.PeerSettings;
 import dev.quoin.transport.grpc.peer.stream.SnapshotIntake;
 import io.netty.channel.EventLoop;
@@ -59,7 +59,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
 
     private static final int MAX_SNAPSHOTS = 4;
     /** Unknown members that connect are dialed back while the total number of peers is below this limit. */
-    private static final int MAX_PEERS_WITH_STRANGERS = 64;
+    private static final int MAX_PEERS_WITH_UNKNOWN = 64;
 
     private final PeerTransportContext context;
     private final PeerSettings settings;
@@ -70,7 +70,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     private final Dialler dialler;
     private final PeerRpcs rpcs;
     private final PeerGate gate;
-    private final PeerFigures figures;
+    private final PeerMetrics metrics;
     private final ThreadPoolExecutor snapshots;
     private final Map<Long, List<URI>> wanted = new ConcurrentHashMap<>();
     private final Map<Long, RemotePeer> peers = new ConcurrentHashMap<>();
@@ -108,7 +108,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
                 context.maxMessageBytes(),
                 settings.callTimeout().toNanos());
         gate = new PeerGate(context.identity());
-        figures = new PeerFigures(context.host().meters(), context.identity().memberId());
+        metrics = new PeerMetrics(context.host().meters(), context.identity().memberId());
         AtomicInteger next = new AtomicInteger();
         snapshots = new ThreadPoolExecutor(
                 0,
@@ -125,7 +125,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
             throw new IllegalStateException("transport is already started or closed");
         }
         Reception opened = new Reception(
-                handler, gate, this::onUnknownMember, settings, context.maxMessageBytes(), figures, intake);
+                handler, gate, this::onUnknownMember, settings, context.maxMessageBytes(), metrics, intake);
         reception = opened;
         shared = new LinkContext(
                 settings,
@@ -136,9 +136,9 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
                 context.host().random("peer-dial"),
                 context.maxMessageBytes(),
                 handler,
-                figures);
+                metrics);
         EtcdReception forEtcds = new EtcdReception(
-                handler, context.identity(), figures, intake, context.maxMessageBytes(), etcdMembers());
+                handler, context.identity(), metrics, intake, context.maxMessageBytes(), etcdMembers());
         listener = listen(new PeerProtocol(settings, opened), new EtcdProtocol(forEtcds));
         wanted.forEach(this::begin);
     }
@@ -201,7 +201,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
             peers.computeIfAbsent(memberId, id -> {
                 EtcdPeer etcd = new EtcdPeer(started, id, urls, etcdClient, urgent, bulk, () -> anyEtcd = true);
                 RemotePeer peer = new RemotePeer(started, id, urls, lane -> lane == Lane.URGENT ? urgent : bulk, etcd);
-                etcd.measure(peer.figures());
+                etcd.measure(peer.metrics());
                 etcds.put(id, etcd);
                 peer.start();
                 return peer;
@@ -214,7 +214,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
      * while they hold the lock. To avoid deadlock it takes no lock, and rechecks the state afterwards.
      */
     private void onUnknownMember(long memberId, List<URI> urls) {
-        if (urls.isEmpty() || peers.containsKey(memberId) || peers.size() >= MAX_PEERS_WITH_STRANGERS) {
+        if (urls.isEmpty() || peers.containsKey(memberId) || peers.size() >= MAX_PEERS_WITH_UNKNOWN) {
             return;
         }
         begin(memberId, urls);
@@ -253,7 +253,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     @Override
     public PeerLanguage language(long memberId) {
         EtcdPeer etcd = anyEtcd ? etcds.get(memberId) : null;
-        return etcd != null && etcd.isSpoken() ? PeerLanguage.ETCD : PeerLanguage.OWN;
+        return etcd != null && etcd.isInUse() ? PeerLanguage.ETCD : PeerLanguage.OWN;
     }
 
     @Override
@@ -268,7 +268,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     @Override
     public long activeNanos(long memberId) {
         EtcdPeer etcd = etcds.get(memberId);
-        if (etcd != null && etcd.isSpoken()) {
+        if (etcd != null && etcd.isInUse()) {
             return etcd.activeNanos();
         }
         RemotePeer peer = peers.get(memberId);
@@ -301,7 +301,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         LinkContext started = shared;
         if (language == PeerLanguage.OWN) {
             sendSnapshot(memberId, message, source, done);
-        } else if (etcd == null || started == null || !etcd.isSpoken()) {
+        } else if (etcd == null || started == null || !etcd.isInUse()) {
             SnapshotSender.refuse(source, done, Reason.IO, Long.toHexString(memberId) + " does not run etcd");
         } else {
             execute(new EtcdSnapshotSender(started, etcd, bulk, message, source, done), source, done);
@@ -310,7 +310,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
 
     @Override
     public void request(URI peer, PeerRequest request, Completion<PeerResponse> done) {
-        etcdClient.ask(peer, request, done);
+        etcdClient.sendRequest(peer, request, done);
     }
 
     @Override

@@ -16,7 +16,7 @@ final class LargePiecesTest {
     private static final int LARGE = 200 << 10;
 
     private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
-    private final LargePieces pieces = new LargePieces(64 << 20, Tuning.of((name, usual) -> usual));
+    private final ChunkPool chunks = new ChunkPool(64 << 20, Tuning.of((name, usual) -> usual));
 
     @Test
     void reusesReturnedChunk() {
@@ -27,7 +27,7 @@ final class LargePiecesTest {
 
     @Test
     void returnsChunkAfterItsLastPartIsReleased() {
-        ByteBuf whole = pieces.lend(allocator, LARGE);
+        ByteBuf whole = chunks.lend(allocator, LARGE);
         long address = whole.memoryAddress();
         ByteBuf part = whole.setIndex(0, LARGE).readRetainedSlice(1000);
         assertThat(part.memoryAddress()).isEqualTo(address);
@@ -40,53 +40,53 @@ final class LargePiecesTest {
     @Test
     void trimFreesHalfOfUnusedChunks() {
         lendAndRelease(8);
-        pieces.trim();
-        assertThat(pieces.kept()).as("after the first trim").isEqualTo(8);
-        pieces.trim();
-        assertThat(pieces.kept()).isEqualTo(4);
+        chunks.trim();
+        assertThat(chunks.kept()).as("after the first trim").isEqualTo(8);
+        chunks.trim();
+        assertThat(chunks.kept()).isEqualTo(4);
         lendAndRelease(3);
-        pieces.trim();
-        assertThat(pieces.kept()).as("three of four were in use").isEqualTo(3);
+        chunks.trim();
+        assertThat(chunks.kept()).as("three of four were in use").isEqualTo(3);
         for (int i = 0; i < 3; i++) {
-            pieces.trim();
+            chunks.trim();
         }
-        assertThat(pieces.kept()).isZero();
+        assertThat(chunks.kept()).isZero();
     }
 
     @Test
     void keepsNoChunksAfterClose() {
-        ByteBuf late = pieces.lend(allocator, LARGE);
+        ByteBuf late = chunks.lend(allocator, LARGE);
         lendAndRelease(3);
-        pieces.close();
+        chunks.close();
         late.release();
-        assertThat(pieces.kept()).isZero();
+        assertThat(chunks.kept()).isZero();
         assertThatThrownBy(late::memoryAddress).isInstanceOf(RuntimeException.class);
     }
 
     @Test
     void usesAllocatorForOtherSizes() {
-        for (int bytes : new int[] {5000, LargePieces.SIZE + 1}) {
-            ByteBuf memory = pieces.lend(allocator, bytes);
+        for (int bytes : new int[] {5000, ChunkPool.SIZE + 1}) {
+            ByteBuf memory = chunks.lend(allocator, bytes);
             assertThat(memory.capacity()).isEqualTo(bytes);
             assertThat(allocator.metric().usedDirectMemory()).isEqualTo(bytes);
             memory.release();
         }
-        assertThat(pieces.kept()).isZero();
+        assertThat(chunks.kept()).isZero();
     }
 
     @Test
     void reportsMemoryLimit() {
-        LargePieces few = new LargePieces(4L * LargePieces.SIZE, Tuning.of((name, usual) -> usual));
+        ChunkPool few = new ChunkPool(4L * ChunkPool.SIZE, Tuning.of((name, usual) -> usual));
         List<ByteBuf> lent = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            assertThat(few.areShort()).as("with %d of 4", i).isEqualTo(i > 2);
-            assertThat(few.areUsedUp(LARGE)).isFalse();
+            assertThat(few.isLow()).as("with %d of 4", i).isEqualTo(i > 2);
+            assertThat(few.isExhausted(LARGE)).isFalse();
             lent.add(few.lend(allocator, LARGE));
         }
-        assertThat(few.areUsedUp(LARGE)).isTrue();
-        assertThat(few.areUsedUp(1000)).as("for small responses").isFalse();
+        assertThat(few.isExhausted(LARGE)).isTrue();
+        assertThat(few.isExhausted(1000)).as("for small responses").isFalse();
         lent.forEach(ByteBuf::release);
-        assertThat(few.areShort()).isFalse();
+        assertThat(few.isLow()).isFalse();
         few.close();
     }
 
@@ -94,7 +94,7 @@ final class LargePiecesTest {
         List<ByteBuf> lent = new ArrayList<>();
         Set<Long> addresses = new HashSet<>();
         for (int i = 0; i < count; i++) {
-            ByteBuf memory = pieces.lend(allocator, LARGE);
+            ByteBuf memory = chunks.lend(allocator, LARGE);
             memory.setByte(LARGE - 1, i);
             addresses.add(memory.memoryAddress());
             lent.add(memory);

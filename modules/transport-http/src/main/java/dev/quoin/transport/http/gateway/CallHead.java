@@ -28,7 +28,7 @@ record CallHead(
 
     private static final String BY_GATEWAY = "grpcgateway-accept";
     private static final String METADATA = "grpc-metadata-";
-    private static final int MOST_DIGITS = 8;
+    private static final int MAX_DIGITS = 8;
 
     /**
      * Reads the properties of a call.
@@ -87,7 +87,7 @@ record CallHead(
             return Long.MAX_VALUE;
         }
         int last = timeout.length() - 1;
-        TimeUnit unit = last < 1 || last > MOST_DIGITS ? null : unit(timeout.charAt(last));
+        TimeUnit unit = last < 1 || last > MAX_DIGITS ? null : unit(timeout.charAt(last));
         if (unit == null || !timeout.substring(0, last).chars().allMatch(c -> c >= '0' && c <= '9')) {
             throw new IllegalArgumentException("invalid grpc-timeout: " + timeout);
         }

@@ -14,7 +14,7 @@ final class ErrorJson {
     }
 
     /** Sends an error response. */
-    static void answer(Exchange exchange, StatusCode code, String message) {
+    static void respond(Exchange exchange, StatusCode code, String message) {
         if (code == StatusCode.UNAUTHENTICATED) {
             exchange.addHeader("WWW-Authenticate", message.replaceAll("[^ -~]", "?"));
         }

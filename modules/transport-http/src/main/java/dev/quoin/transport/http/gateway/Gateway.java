@@ -17,18 +17,18 @@ public final class Gateway {
 
     private final ClientTransportContext context;
     private final HeldMemory memory;
-    private final AnswerMemory answers;
+    private final ResponseMemory responses;
 
     /**
      * Creates a gateway to the methods of a context.
      *
      * @param memory the budget for incomplete requests
-     * @param answers the budget for large responses
+     * @param responses the budget for large responses
      */
-    public Gateway(ClientTransportContext context, HeldMemory memory, AnswerMemory answers) {
+    public Gateway(ClientTransportContext context, HeldMemory memory, ResponseMemory responses) {
         this.context = context;
         this.memory = memory;
-        this.answers = answers;
+        this.responses = responses;
     }
 
     /** Returns the maximum request body size, which allows for the 33% overhead of base64 and for field names. */
@@ -48,7 +48,7 @@ public final class Gateway {
             return refused(exchange, StatusCode.NOT_FOUND, "Not Found");
         }
         ApiMethod method = context.handler().method(route.path());
-        boolean socket = WebSocketStream.isAskedFor(exchange);
+        boolean socket = WebSocketStream.isRequested(exchange);
         if (!socket && !exchange.method().equals("POST")) {
             return refused(exchange, StatusCode.UNIMPLEMENTED, "Method Not Allowed");
         }
@@ -74,7 +74,7 @@ public final class Gateway {
                         ? refused(exchange, StatusCode.UNIMPLEMENTED, "not a streaming method: send the request without WebSocket")
                         : isTooLong(exchange)
                                 ? tooLong(exchange)
-                                : new UnaryCall(exchange, head, unary.handler(), maxBodyBytes(), answers.share());
+                                : new UnaryCall(exchange, head, unary.handler(), maxBodyBytes(), responses.share());
             case ApiMethod.Streaming streaming -> {
                 if (socket) {
                     WebSocketStream.open(exchange, head, streaming.handler(), maxBodyBytes());
@@ -100,7 +100,7 @@ public final class Gateway {
     }
 
     private static RequestBody refused(Exchange exchange, StatusCode code, String message) {
-        ErrorJson.answer(exchange, code, message);
+        ErrorJson.respond(exchange, code, message);
         return RequestBody.NONE;
     }
 }

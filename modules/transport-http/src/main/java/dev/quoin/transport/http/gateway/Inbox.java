@@ -16,7 +16,7 @@ final class Inbox {
     private int bytes;
     private boolean paused;
     private boolean ended;
-    private boolean endTold;
+    private boolean endReported;
 
     Inbox(StreamSink source) {
         this.source = source;
@@ -54,8 +54,8 @@ final class Inbox {
 
     /** Returns true exactly once, after the last request has been taken. */
     boolean isEnding() {
-        boolean ending = ended && requests.isEmpty() && !endTold;
-        endTold |= ending;
+        boolean ending = ended && requests.isEmpty() && !endReported;
+        endReported |= ending;
         return ending;
     }
 }

@@ -28,7 +28,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
     private final Exchange exchange;
     private final UnaryHandler handler;
     private final int maxBytes;
-    private final AnswerMemory.Share memory;
+    private final ResponseMemory.Share memory;
     private long allocated;
     /** The request body. It is off-heap so that clients cannot cause garbage collection load with large bodies. */
     private @Nullable ByteBuf body;
@@ -42,9 +42,9 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
     private @Nullable ByteBuffer response;
     private StatusCode code = StatusCode.OK;
     private String text = "";
-    private boolean answered;
+    private boolean responded;
 
-    UnaryCall(Exchange exchange, CallHead head, UnaryHandler handler, int maxBytes, AnswerMemory.Share memory) {
+    UnaryCall(Exchange exchange, CallHead head, UnaryHandler handler, int maxBytes, ResponseMemory.Share memory) {
         super(head);
         this.exchange = exchange;
         this.handler = handler;
@@ -145,7 +145,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
             over = true;
             setCancelled();
             release();
-            ErrorJson.answer(exchange, outer, message);
+            ErrorJson.respond(exchange, outer, message);
         }
     }
 
@@ -168,7 +168,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
     @Override
     public void send(ByteBuffer message) {
         take(message.remaining());
-        if (answered || isCancelled()) {
+        if (responded || isCancelled()) {
             return;
         }
         if (response != null) {
@@ -179,10 +179,10 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
 
     @Override
     public void close(StatusCode status, String message) {
-        if (answered) {
+        if (responded) {
             return;
         }
-        answered = true;
+        responded = true;
         code = status;
         text = message;
         if (queue().isCurrent()) {
@@ -203,7 +203,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
         response = null;
         if (code != StatusCode.OK || message == null) {
             over = true;
-            ErrorJson.answer(exchange, code, text);
+            ErrorJson.respond(exchange, code, text);
             exchange.whenSent(memory::end);
         } else {
             converting = true;
@@ -225,7 +225,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
 
     @Override
     public boolean isReady() {
-        return !answered && !isCancelled();
+        return !responded && !isCancelled();
     }
 
     /** Does nothing: the single request message is delivered automatically. */

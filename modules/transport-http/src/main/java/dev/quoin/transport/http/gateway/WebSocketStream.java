@@ -47,7 +47,7 @@ final class WebSocketStream extends SimpleChannelInboundHandler<WebSocketFrame> 
     }
 
     /** Returns true if the request asks for a WebSocket upgrade. */
-    static boolean isAskedFor(Exchange exchange) {
+    static boolean isRequested(Exchange exchange) {
         return exchange.method().equals("GET") && "websocket".equalsIgnoreCase(exchange.header("upgrade"));
     }
 
@@ -79,7 +79,7 @@ final class WebSocketStream extends SimpleChannelInboundHandler<WebSocketFrame> 
         try {
             handshaker.handshake(channel, whole);
         } catch (RuntimeException e) {
-            exchange.closeAfterAnswer();
+            exchange.closeAfterResponse();
             exchange.refuse(400, "not a WebSocket handshake: " + e.getMessage());
             return;
         }

@@ -37,9 +37,9 @@ public final class ValueSplitter {
      *
      * @throws JsonException if there is data between objects, or an object is too large
      */
-    public void add(ByteBuf piece, Taker whole) throws JsonException {
-        while (piece.isReadable()) {
-            byte next = piece.readByte();
+    public void add(ByteBuf chunk, Taker whole) throws JsonException {
+        while (chunk.isReadable()) {
+            byte next = chunk.readByte();
             if (depth > 0 || !isSpace(next)) {
                 take(next);
                 if (depth == 0) {

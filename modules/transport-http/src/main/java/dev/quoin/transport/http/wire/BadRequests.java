@@ -36,7 +36,7 @@ final class BadRequests {
     }
 
     /** Returns an error response that closes the connection. */
-    static FullHttpResponse answer(HttpResponseStatus status) {
+    static FullHttpResponse response(HttpResponseStatus status) {
         byte[] text = status.toString().getBytes(StandardCharsets.UTF_8);
         DefaultFullHttpResponse response =
                 new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(text));

@@ -103,7 +103,7 @@ public final class Exchange {
         response.headers().set("Content-Length", body.readableBytes());
         ended = true;
         last = owner.send(response);
-        owner.answered(last);
+        owner.responded(last);
     }
 
     /** Runs a task after a complete response has been written, or has failed to be written. */
@@ -126,22 +126,22 @@ public final class Exchange {
             response.headers().set("Transfer-Encoding", HttpHeaderValues.CHUNKED);
         } else {
             // HTTP/1.0 has no chunked encoding, so closing the connection marks the end of the response.
-            owner.closeAfterAnswer();
+            owner.closeAfterResponse();
         }
         head(response, contentType);
         owner.channel().writeAndFlush(response);
     }
 
     /** Sends a chunk of a response that has begun. */
-    public ChannelFuture write(ByteBuf piece) {
-        return owner.channel().writeAndFlush(new DefaultHttpContent(piece));
+    public ChannelFuture write(ByteBuf chunk) {
+        return owner.channel().writeAndFlush(new DefaultHttpContent(chunk));
     }
 
     /** Ends a response that has begun. */
     public void end() {
         if (!ended) {
             ended = true;
-            owner.answered(owner.channel().writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
+            owner.responded(owner.channel().writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
         }
     }
 
@@ -156,8 +156,8 @@ public final class Exchange {
     }
 
     /** Closes the connection after this response. */
-    public void closeAfterAnswer() {
-        owner.closeAfterAnswer();
+    public void closeAfterResponse() {
+        owner.closeAfterResponse();
     }
 
     /** Returns true if the connection can accept more output. */
@@ -174,9 +174,9 @@ public final class Exchange {
         }
         headers.set("Date", DateFormatter.format(new Date()));
         if (!HttpUtil.isKeepAlive(request)) {
-            owner.closeAfterAnswer();
+            owner.closeAfterResponse();
         }
-        if (owner.closesAfterAnswer()) {
+        if (owner.closesAfterResponse()) {
             headers.set("Connection", HttpHeaderValues.CLOSE);
         }
     }

@@ -49,7 +49,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     private boolean draining;
     private boolean taking;
     private boolean handedOver;
-    private boolean answerLeft;
+    private boolean responseWritten;
 
     HttpConnection(Connection connection, HttpOptions options, RequestHandler handler) {
         this.connection = connection;
@@ -194,7 +194,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         body.broken();
         body = RequestBody.NONE;
         timeout.end();
-        LastAnswer.closeAfter(channel().writeAndFlush(BadRequests.answer(status)), connection.loop());
+        LingeringClose.closeAfter(channel().writeAndFlush(BadRequests.response(status)), connection.loop());
     }
 
     // ---- responses
@@ -213,7 +213,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Called when a response is complete. The next request is processed after the response has been written. */
-    void answered(ChannelFuture written) {
+    void responded(ChannelFuture written) {
         body = RequestBody.NONE;
         timeout.end();
         if (!bodyComplete) {
@@ -224,17 +224,17 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
             }
         }
         written.addListener(done -> {
-            answerLeft = true;
+            responseWritten = true;
             next();
         });
     }
 
     /** Advances to the next request once the response has been written and the body has been received. */
     private void next() {
-        if (exchange == null || !answerLeft || !bodyComplete && !closing) {
+        if (exchange == null || !responseWritten || !bodyComplete && !closing) {
             return;
         }
-        answerLeft = false;
+        responseWritten = false;
         forgetSize();
         exchange = null;
         body = RequestBody.NONE;
@@ -243,7 +243,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
             if (bodyComplete) {
                 channel().close();
             } else {
-                LastAnswer.closeAfter(channel().newSucceededFuture(), connection.loop());
+                LingeringClose.closeAfter(channel().newSucceededFuture(), connection.loop());
             }
             return;
         }
@@ -251,7 +251,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         takeAhead();
     }
 
-    void closeAfterAnswer() {
+    void closeAfterResponse() {
         closing = true;
     }
 
@@ -259,7 +259,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
      * Returns true if the connection closes after the current response. It does so instead of waiting for a long
      * unwanted body.
      */
-    boolean closesAfterAnswer() {
+    boolean closesAfterResponse() {
         closing |= draining || !bodyComplete && body.isBounded() && !isRestShort();
         return closing;
     }

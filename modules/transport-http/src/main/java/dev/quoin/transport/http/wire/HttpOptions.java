@@ -20,7 +20,7 @@ import java.util.List;
  * @param bodyTimeout the timeout for a request body that is not streamed
  * @param idleTimeout the timeout for the next request on a connection
  * @param heldBytes the limit on incomplete requests, across all connections
- * @param answerBytes the limit on responses being converted to JSON, across all connections
+ * @param responseBytes the limit on responses being converted to JSON, across all connections
  */
 public record HttpOptions(
         boolean gateway,
@@ -31,7 +31,7 @@ public record HttpOptions(
         Duration bodyTimeout,
         Duration idleTimeout,
         long heldBytes,
-        long answerBytes) {
+        long responseBytes) {
     private static final String GATEWAY = "enable-grpc-gateway";
     private static final String CORS = "cors";
     private static final String HOST_WHITELIST = "host-whitelist";
@@ -40,7 +40,7 @@ public record HttpOptions(
     private static final String BODY_TIMEOUT = "body-timeout";
     private static final String IDLE_TIMEOUT = "idle-timeout";
     private static final String HELD_BYTES = "max-held-requests";
-    private static final String ANSWER_BYTES = "max-large-responses";
+    private static final String RESPONSE_BYTES = "max-large-responses";
 
     /** Reads the options from configuration values. */
     public static HttpOptions of(ConfigValues values) {
@@ -53,7 +53,7 @@ public record HttpOptions(
                 values.duration(BODY_TIMEOUT),
                 values.duration(IDLE_TIMEOUT),
                 values.number(HELD_BYTES),
-                values.number(ANSWER_BYTES));
+                values.number(RESPONSE_BYTES));
     }
 
     /** Returns the specification of the configuration keys. The first three have no prefix, as in etcd. */
@@ -94,7 +94,7 @@ public record HttpOptions(
                                 + " refused.",
                         ConfigRange.any())
                 .size(
-                        ANSWER_BYTES,
+                        RESPONSE_BYTES,
                         MemoryShare.of(MemoryPart.HEAP, 16),
                         "16MiB",
                         "Memory for responses being converted to JSON. Further ones are refused.",

@@ -44,8 +44,8 @@ public record RequestTarget(String path, String rawQuery, Map<String, List<Strin
                 default -> clean.append('/').append(step);
             }
         }
-        boolean folder = path.endsWith("/") || path.endsWith("/.") || path.endsWith("/..");
-        if (clean.isEmpty() || folder) {
+        boolean directory = path.endsWith("/") || path.endsWith("/.") || path.endsWith("/..");
+        if (clean.isEmpty() || directory) {
             clean.append('/');
         }
         return clean.toString();

@@ -46,7 +46,7 @@ final class WaitTimeout {
         if (what.equals("idle")) {
             channel.close();
         } else {
-            channel.writeAndFlush(BadRequests.answer(HttpResponseStatus.REQUEST_TIMEOUT))
+            channel.writeAndFlush(BadRequests.response(HttpResponseStatus.REQUEST_TIMEOUT))
                     .addListener(ChannelFutureListener.CLOSE);
         }
     }

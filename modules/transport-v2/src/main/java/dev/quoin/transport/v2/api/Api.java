@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Calls the v3 API on behalf of one client. The methods block, so they must not be called on an event loop. */
 public final class Api {
     /** A fallback timeout. The core's own timeouts are shorter. */
-    private static final long PATIENCE_MILLIS = TimeUnit.MINUTES.toMillis(1);
+    private static final long TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
     private final ApiHandler handler;
     private final PageRequest client;
@@ -50,11 +50,11 @@ public final class Api {
         ByteBuffer bytes = ByteBuffer.wrap(request.toByteArray());
         client.loop().execute(() -> guard(call, () -> served.handler().handle(call, bytes)));
         try {
-            ByteBuffer answer = call.next(PATIENCE_MILLIS);
-            if (answer == null) {
+            ByteBuffer response = call.next(TIMEOUT_MILLIS);
+            if (response == null) {
                 throw new ApiException(StatusCode.UNAVAILABLE, "etcdserver: request timed out");
             }
-            return type.cast(parse(method.response(), answer));
+            return type.cast(parse(method.response(), response));
         } catch (InterruptedException e) {
             throw new ApiException(StatusCode.CANCELLED, "context canceled");
         }

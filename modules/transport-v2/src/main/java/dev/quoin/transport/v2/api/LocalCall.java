@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** An in-process call made by this plugin. Its responses are queued for the calling thread. */
 final class LocalCall implements Call {
     /** The number of queued messages at which backpressure applies. */
-    private static final int MOST_WAITING = 64;
+    private static final int MAX_WAITING = 64;
 
     private final String method;
     private final PageRequest request;
@@ -41,8 +41,8 @@ final class LocalCall implements Call {
      * @throws ApiException if the call failed
      */
     @Nullable
-    ByteBuffer next(long patienceMillis) throws InterruptedException {
-        Part part = parts.poll(patienceMillis, TimeUnit.MILLISECONDS);
+    ByteBuffer next(long timeoutMillis) throws InterruptedException {
+        Part part = parts.poll(timeoutMillis, TimeUnit.MILLISECONDS);
         if (part == null) {
             return null;
         }
@@ -109,10 +109,10 @@ final class LocalCall implements Call {
     }
 
     @Override
-    public void send(List<ByteBuffer> pieces) {
+    public void send(List<ByteBuffer> chunks) {
         ByteBuffer whole = ByteBuffer.allocate(
-                pieces.stream().mapToInt(ByteBuffer::remaining).sum());
-        pieces.forEach(whole::put);
+                chunks.stream().mapToInt(ByteBuffer::remaining).sum());
+        chunks.forEach(whole::put);
         send(whole.flip());
     }
 
@@ -126,7 +126,7 @@ final class LocalCall implements Call {
 
     @Override
     public boolean isReady() {
-        return !ended && !cancelled && waiting.get() < MOST_WAITING;
+        return !ended && !cancelled && waiting.get() < MAX_WAITING;
     }
 
     /** Does nothing: the single request message is delivered immediately. */

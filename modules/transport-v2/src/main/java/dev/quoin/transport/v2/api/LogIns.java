@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * so its token is reused until it is refused.
  */
 public final class LogIns {
-    private static final int MOST = 1000;
+    private static final int MAX_TOKENS = 1000;
     private static final String BASIC = "Basic ";
     private static final String NOT_ENABLED = "etcdserver: authentication is not enabled";
 
@@ -74,7 +74,7 @@ public final class LogIns {
             String token = new Api(handler, request, null)
                     .call(EtcdMethods.AUTHENTICATE, login, AuthenticateResponse.class)
                     .getToken();
-            if (tokens.size() >= MOST) {
+            if (tokens.size() >= MAX_TOKENS) {
                 tokens.clear();
             }
             tokens.put(authorization, token);

@@ -28,57 +28,57 @@ public final class Changes {
     }
 
     /** PUT: sets, creates, updates, or compares and swaps. */
-    public Event put(Api api, Wish wish) {
-        Boolean exists = wish.prevExist();
+    public Event put(Api api, WriteRequest writeRequest) {
+        Boolean exists = writeRequest.prevExist();
         if (exists != null && !exists) {
-            return write(api, wish.path(), look -> Write.create(look, wish, "create"));
+            return write(api, writeRequest.path(), snapshot -> Write.create(snapshot, writeRequest, "create"));
         }
-        if (wish.compares()) {
-            return write(api, wish.path(), look -> Write.swap(look, wish));
+        if (writeRequest.compares()) {
+            return write(api, writeRequest.path(), snapshot -> Write.swap(snapshot, writeRequest));
         }
-        return write(api, wish.path(), look -> exists == null ? Write.set(look, wish) : update(api, look, wish));
+        return write(api, writeRequest.path(), snapshot -> exists == null ? Write.set(snapshot, writeRequest) : update(api, snapshot, writeRequest));
     }
 
     /** Plans an update. The contents of a directory expire with it, so they must follow a change of its TTL. */
-    private Write update(Api api, Look look, Wish wish) {
-        Write write = Write.update(look, wish);
-        Node node = look.existing();
+    private Write update(Api api, PathSnapshot snapshot, WriteRequest writeRequest) {
+        Write write = Write.update(snapshot, writeRequest);
+        Node node = snapshot.existing();
         if (node.isDir()) {
-            write.take(tree.below(api, wish.path(), look.revision()), paths);
+            write.take(tree.below(api, writeRequest.path(), snapshot.revision()), paths);
         }
         return write;
     }
 
     /** POST: creates an in-order node, whose name sorts after the earlier ones in its directory. */
-    public Event append(Api api, Wish wish) {
-        String directory = wish.path().equals(Paths.ROOT) ? "" : wish.path();
+    public Event append(Api api, WriteRequest writeRequest) {
+        String directory = writeRequest.path().equals(Paths.ROOT) ? "" : writeRequest.path();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            long seen = tree.look(api, wish.path(), true).revision();
-            Wish named = wish.at(directory + "/" + String.format(Locale.ROOT, "%020d", seen + 1));
-            Look look = tree.look(api, named.path(), true);
-            Write write = Write.create(look, named, "create");
+            long seen = tree.snapshot(api, writeRequest.path(), true).revision();
+            WriteRequest named = writeRequest.at(directory + "/" + String.format(Locale.ROOT, "%020d", seen + 1));
+            PathSnapshot snapshot = tree.snapshot(api, named.path(), true);
+            Write write = Write.create(snapshot, named, "create");
             // Fail if a node was created in the meantime, because its name may sort later.
             write.require(Compare.newBuilder()
-                    .setKey(paths.below(wish.path()))
-                    .setRangeEnd(paths.behind(wish.path()))
+                    .setKey(paths.below(writeRequest.path()))
+                    .setRangeEnd(paths.rangeEnd(writeRequest.path()))
                     .setTarget(Compare.CompareTarget.CREATE)
                     .setResult(Compare.CompareResult.LESS)
                     .setCreateRevision(seen + 1)
                     .build());
-            TxnResponse answer = write.send(api);
-            if (answer.getSucceeded()) {
-                return write.event(answer.getHeader().getRevision());
+            TxnResponse response = write.send(api);
+            if (response.getSucceeded()) {
+                return write.event(response.getHeader().getRevision());
             }
         }
-        throw contended(wish.path());
+        throw contended(writeRequest.path());
     }
 
-    private Event write(Api api, String path, Function<Look, Write> decide) {
+    private Event write(Api api, String path, Function<PathSnapshot, Write> decide) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Write write = decide.apply(tree.look(api, path, true));
-            TxnResponse answer = write.send(api);
-            if (answer.getSucceeded()) {
-                return write.event(answer.getHeader().getRevision());
+            Write write = decide.apply(tree.snapshot(api, path, true));
+            TxnResponse response = write.send(api);
+            if (response.getSucceeded()) {
+                return write.event(response.getHeader().getRevision());
             }
         }
         throw contended(path);
@@ -89,45 +89,45 @@ public final class Changes {
     }
 
     /** DELETE: deletes, or compares and deletes. */
-    public Event delete(Api api, Wish wish) {
+    public Event delete(Api api, WriteRequest writeRequest) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Look look = tree.look(api, wish.path(), true);
-            Node node = look.existing();
-            if (wish.compares()) {
-                Write.requireEqual(look, node, wish);
-            } else if (node.isDir() && !wish.dir() && !wish.recursive()) {
-                throw new V2Error(V2Error.NOT_FILE, wish.path(), look.revision());
+            PathSnapshot snapshot = tree.snapshot(api, writeRequest.path(), true);
+            Node node = snapshot.existing();
+            if (writeRequest.compares()) {
+                Write.requireEqual(snapshot, node, writeRequest);
+            } else if (node.isDir() && !writeRequest.dir() && !writeRequest.recursive()) {
+                throw new V2Error(V2Error.NOT_FILE, writeRequest.path(), snapshot.revision());
             }
-            TxnResponse answer = api.call(EtcdMethods.KV_TXN, deletion(look, node, wish), TxnResponse.class);
-            long revision = answer.getHeader().getRevision();
-            if (answer.getSucceeded()) {
-                return Write.deleted(node, wish.compares() ? "compareAndDelete" : "delete", revision);
+            TxnResponse response = api.call(EtcdMethods.KV_TXN, deletion(snapshot, node, writeRequest), TxnResponse.class);
+            long revision = response.getHeader().getRevision();
+            if (response.getSucceeded()) {
+                return Write.deleted(node, writeRequest.compares() ? "compareAndDelete" : "delete", revision);
             }
             boolean full = node.isDir()
-                    && !wish.recursive()
-                    && answer.getResponses(0).getResponseRange().getCount() > 0;
+                    && !writeRequest.recursive()
+                    && response.getResponses(0).getResponseRange().getCount() > 0;
             if (full) {
-                throw new V2Error(V2Error.DIR_NOT_EMPTY, wish.path(), revision);
+                throw new V2Error(V2Error.DIR_NOT_EMPTY, writeRequest.path(), revision);
             }
         }
-        throw contended(wish.path());
+        throw contended(writeRequest.path());
     }
 
-    private TxnRequest deletion(Look look, Node node, Wish wish) {
+    private TxnRequest deletion(PathSnapshot snapshot, Node node, WriteRequest writeRequest) {
         TxnRequest.Builder txn = TxnRequest.newBuilder()
-                .addAllCompare(look.unchanged())
-                .addSuccess(delete(DeleteRangeRequest.newBuilder().setKey(paths.key(wish.path()))))
+                .addAllCompare(snapshot.unchanged())
+                .addSuccess(delete(DeleteRangeRequest.newBuilder().setKey(paths.key(writeRequest.path()))))
                 .addFailure(RequestOp.newBuilder()
-                        .setRequestRange(paths.rangeBelow(wish.path()).setCountOnly(true)));
-        if (node.isDir() && wish.recursive()) {
+                        .setRequestRange(paths.rangeBelow(writeRequest.path()).setCountOnly(true)));
+        if (node.isDir() && writeRequest.recursive()) {
             txn.addSuccess(delete(DeleteRangeRequest.newBuilder()
-                    .setKey(paths.below(wish.path()))
-                    .setRangeEnd(paths.behind(wish.path()))));
+                    .setKey(paths.below(writeRequest.path()))
+                    .setRangeEnd(paths.rangeEnd(writeRequest.path()))));
         } else if (node.isDir()) {
             // This comparison holds only if the range is empty.
             txn.addCompare(Compare.newBuilder()
-                    .setKey(paths.below(wish.path()))
-                    .setRangeEnd(paths.behind(wish.path()))
+                    .setKey(paths.below(writeRequest.path()))
+                    .setRangeEnd(paths.rangeEnd(writeRequest.path()))
                     .setTarget(Compare.CompareTarget.CREATE)
                     .setResult(Compare.CompareResult.EQUAL)
                     .setCreateRevision(0));

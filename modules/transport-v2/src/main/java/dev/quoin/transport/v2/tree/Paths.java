@@ -31,7 +31,7 @@ public final class Paths {
     }
 
     /** Returns the exclusive end of the key range of a directory's contents. In ASCII, '0' follows '/'. */
-    ByteString behind(String directory) {
+    ByteString rangeEnd(String directory) {
         return key(directory.equals(ROOT) ? "0" : directory + "0");
     }
 
@@ -44,7 +44,7 @@ public final class Paths {
     }
 
     RangeRequest.Builder rangeBelow(String directory) {
-        return RangeRequest.newBuilder().setKey(below(directory)).setRangeEnd(behind(directory));
+        return RangeRequest.newBuilder().setKey(below(directory)).setRangeEnd(rangeEnd(directory));
     }
 
     /** Returns the prefixes of a path: {@code /a}, {@code /a/b}, {@code /a/b/c}. Empty for the root. */

@@ -20,9 +20,9 @@ import java.util.Map;
 /** Reads nodes. A path and its ancestors are read at one revision. */
 public final class Tree {
     /** The maximum path depth, which must fit the default limit on operations per transaction. */
-    private static final int DEEPEST = 120;
+    private static final int MAX_DEPTH = 120;
     /** The maximum number of nodes in a listing. A larger response would be of no practical use. */
-    private static final int MOST_NODES = 100_000;
+    private static final int MAX_NODES = 100_000;
 
     private final Paths paths;
 
@@ -35,19 +35,19 @@ public final class Tree {
      *
      * @param current true for a linearizable read, false for a serializable one
      */
-    Look look(Api api, String path, boolean current) {
+    PathSnapshot snapshot(Api api, String path, boolean current) {
         List<String> steps = Paths.steps(path);
-        if (steps.size() > DEEPEST) {
-            throw V2Error.request(V2Error.INVALID_FIELD, "the path has more than " + DEEPEST + " segments");
+        if (steps.size() > MAX_DEPTH) {
+            throw V2Error.request(V2Error.INVALID_FIELD, "the path has more than " + MAX_DEPTH + " segments");
         }
         TxnRequest.Builder reads = TxnRequest.newBuilder();
         steps.forEach(step -> reads.addSuccess(read(paths.range(step).setSerializable(!current))));
         if (steps.isEmpty()) {
             reads.addSuccess(read(paths.range(path).setSerializable(!current)));
         }
-        TxnResponse answer = api.call(EtcdMethods.KV_TXN, reads.build(), TxnResponse.class);
+        TxnResponse response = api.call(EtcdMethods.KV_TXN, reads.build(), TxnResponse.class);
         Map<String, Node> nodes = new HashMap<>();
-        for (ResponseOp one : answer.getResponsesList()) {
+        for (ResponseOp one : response.getResponsesList()) {
             for (KeyValue stored : one.getResponseRange().getKvsList()) {
                 Node node = Node.of(paths, stored);
                 if (node != null) {
@@ -55,7 +55,7 @@ public final class Tree {
                 }
             }
         }
-        return new Look(paths, path, steps, nodes, answer.getHeader().getRevision());
+        return new PathSnapshot(paths, path, steps, nodes, response.getHeader().getRevision());
     }
 
     private static RequestOp read(RangeRequest.Builder range) {
@@ -68,15 +68,15 @@ public final class Tree {
      * @param recursive whether to include all descendants
      */
     public Event get(Api api, String path, boolean recursive, boolean current) {
-        Look look = look(api, path, current);
+        PathSnapshot snapshot = snapshot(api, path, current);
         boolean root = path.equals(Paths.ROOT);
-        Node node = root ? null : look.existing();
+        Node node = root ? null : snapshot.existing();
         if (node != null && !node.isDir()) {
-            return new Event("get", node.shown(), null, look.revision());
+            return new Event("get", node.shown(), null, snapshot.revision());
         }
         ShownNode top = node == null ? ShownNode.of("", null, true, 0, 0, 0) : node.shown();
-        fill(api, path, top, recursive, look.revision());
-        return new Event("get", top, null, look.revision());
+        fill(api, path, top, recursive, snapshot.revision());
+        return new Event("get", top, null, snapshot.revision());
     }
 
     /** Adds a directory's contents at the same revision. Keys are sorted, so a directory precedes its contents. */
@@ -100,7 +100,7 @@ public final class Tree {
         RangeRequest below = paths.rangeBelow(path)
                 .setRevision(revision)
                 .setSerializable(true)
-                .setLimit(MOST_NODES + 1L)
+                .setLimit(MAX_NODES + 1L)
                 .build();
         List<Node> nodes = new ArrayList<>();
         for (KeyValue stored :
@@ -110,8 +110,8 @@ public final class Tree {
                 nodes.add(node);
             }
         }
-        if (nodes.size() > MOST_NODES) {
-            throw new V2Error(V2Error.INVALID_FIELD, path + " holds more than " + MOST_NODES + " nodes", revision);
+        if (nodes.size() > MAX_NODES) {
+            throw new V2Error(V2Error.INVALID_FIELD, path + " holds more than " + MAX_NODES + " nodes", revision);
         }
         return nodes;
     }

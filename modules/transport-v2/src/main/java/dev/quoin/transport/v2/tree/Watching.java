@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Waits for the next change of a node or its contents. One revision is one change, however many keys it touched. */
 public final class Watching {
     /** The watch timeout, as in etcd. The client then retries. */
-    private static final long MOST_MILLIS = TimeUnit.MINUTES.toMillis(5);
+    private static final long TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
     private static final long ALMOST_MILLIS = 1000;
 
@@ -37,10 +37,10 @@ public final class Watching {
                 .setStartRevision(since)
                 .setPrevKv(true);
         if (recursive) {
-            create.setRangeEnd(paths.behind(path));
+            create.setRangeEnd(paths.rangeEnd(path));
         }
         Event[] found = new Event[1];
-        api.watch(create.build(), MOST_MILLIS, response -> {
+        api.watch(create.build(), TIMEOUT_MILLIS, response -> {
             if (response.getCompactRevision() > 0) {
                 throw new V2Error(
                         V2Error.EVENT_INDEX_CLEARED,
@@ -59,22 +59,22 @@ public final class Watching {
             if (!change.isEmpty()
                     && change.getLast().getKv().getModRevision()
                             != event.getKv().getModRevision()) {
-                Event told = told(path, change);
-                if (told != null) {
-                    return told;
+                Event eventToReport = eventToReport(path, change);
+                if (eventToReport != null) {
+                    return eventToReport;
                 }
                 change.clear();
             }
             change.add(event);
         }
-        return change.isEmpty() ? null : told(path, change);
+        return change.isEmpty() ? null : eventToReport(path, change);
     }
 
     /**
      * Picks the event to report for one revision: the key whose write was not quiet, or else the first deleted key,
      * which contains the others.
      */
-    private @Nullable Event told(String path, List<dev.quoin.protocol.mvcc.Event> change) {
+    private @Nullable Event eventToReport(String path, List<dev.quoin.protocol.mvcc.Event> change) {
         Event deleted = null;
         for (dev.quoin.protocol.mvcc.Event event : change) {
             String changed = paths.path(event.getKv().getKey());

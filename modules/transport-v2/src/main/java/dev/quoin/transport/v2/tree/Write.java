@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 /** A planned write of a node, and the event to return if it succeeds. */
 final class Write {
     /** The maximum number of descendants to rewrite, so that they fit in one transaction with the other operations. */
-    private static final int MOST_ALONG = 100;
+    private static final int MAX_DESCENDANTS = 100;
 
-    private final Look look;
-    private final Wish wish;
+    private final PathSnapshot snapshot;
+    private final WriteRequest writeRequest;
     private final String action;
     private final boolean dir;
     private final String value;
@@ -33,60 +33,60 @@ final class Write {
     private final List<Node> along = new ArrayList<>();
     private long expires;
 
-    private Write(Look look, Wish wish, String action, boolean dir, String value, long created, @Nullable Node before) {
-        this.look = look;
-        this.wish = wish;
+    private Write(PathSnapshot snapshot, WriteRequest writeRequest, String action, boolean dir, String value, long created, @Nullable Node before) {
+        this.snapshot = snapshot;
+        this.writeRequest = writeRequest;
         this.action = action;
         this.dir = dir;
         this.value = value;
         this.created = created;
         this.before = before;
-        conditions.addAll(look.unchanged());
+        conditions.addAll(snapshot.unchanged());
     }
 
     // ---- planning, with etcd's order of checks
 
-    static Write set(Look look, Wish wish) {
-        requireNotRoot(look);
-        look.requireDirsAbove();
-        Node node = wish.refresh() ? look.existing() : look.self();
+    static Write set(PathSnapshot snapshot, WriteRequest writeRequest) {
+        requireNotRoot(snapshot);
+        snapshot.requireDirsAbove();
+        Node node = writeRequest.refresh() ? snapshot.existing() : snapshot.self();
         if (node != null && node.isDir()) {
-            throw new V2Error(V2Error.NOT_FILE, wish.path(), look.revision());
+            throw new V2Error(V2Error.NOT_FILE, writeRequest.path(), snapshot.revision());
         }
-        String value = wish.refresh() && node != null ? node.entry().value() : wish.value();
-        return new Write(look, wish, "set", wish.dir(), value, 0, node);
+        String value = writeRequest.refresh() && node != null ? node.entry().value() : writeRequest.value();
+        return new Write(snapshot, writeRequest, "set", writeRequest.dir(), value, 0, node);
     }
 
-    static Write create(Look look, Wish wish, String action) {
-        requireNotRoot(look);
-        look.requireDirsAbove();
-        if (look.self() != null) {
-            throw new V2Error(V2Error.NODE_EXIST, wish.path(), look.revision());
+    static Write create(PathSnapshot snapshot, WriteRequest writeRequest, String action) {
+        requireNotRoot(snapshot);
+        snapshot.requireDirsAbove();
+        if (snapshot.self() != null) {
+            throw new V2Error(V2Error.NODE_EXIST, writeRequest.path(), snapshot.revision());
         }
-        return new Write(look, wish, action, wish.dir(), wish.value(), 0, null);
+        return new Write(snapshot, writeRequest, action, writeRequest.dir(), writeRequest.value(), 0, null);
     }
 
-    static Write update(Look look, Wish wish) {
-        requireNotRoot(look);
-        Node node = look.existing();
-        if (node.isDir() && !wish.value().isEmpty()) {
-            throw new V2Error(V2Error.NOT_FILE, wish.path(), look.revision());
+    static Write update(PathSnapshot snapshot, WriteRequest writeRequest) {
+        requireNotRoot(snapshot);
+        Node node = snapshot.existing();
+        if (node.isDir() && !writeRequest.value().isEmpty()) {
+            throw new V2Error(V2Error.NOT_FILE, writeRequest.path(), snapshot.revision());
         }
-        String value = wish.refresh() ? node.entry().value() : wish.value();
-        return new Write(look, wish, "update", node.isDir(), value, node.created(), node);
+        String value = writeRequest.refresh() ? node.entry().value() : writeRequest.value();
+        return new Write(snapshot, writeRequest, "update", node.isDir(), value, node.created(), node);
     }
 
-    static Write swap(Look look, Wish wish) {
-        requireNotRoot(look);
-        Node node = look.existing();
-        requireEqual(look, node, wish);
-        String value = wish.refresh() ? node.entry().value() : wish.value();
-        return new Write(look, wish, "compareAndSwap", false, value, node.created(), node);
+    static Write swap(PathSnapshot snapshot, WriteRequest writeRequest) {
+        requireNotRoot(snapshot);
+        Node node = snapshot.existing();
+        requireEqual(snapshot, node, writeRequest);
+        String value = writeRequest.refresh() ? node.entry().value() : writeRequest.value();
+        return new Write(snapshot, writeRequest, "compareAndSwap", false, value, node.created(), node);
     }
 
-    private static void requireNotRoot(Look look) {
-        if (look.steps().isEmpty()) {
-            throw new V2Error(V2Error.ROOT_READ_ONLY, Paths.ROOT, look.revision());
+    private static void requireNotRoot(PathSnapshot snapshot) {
+        if (snapshot.steps().isEmpty()) {
+            throw new V2Error(V2Error.ROOT_READ_ONLY, Paths.ROOT, snapshot.revision());
         }
     }
 
@@ -95,18 +95,18 @@ final class Write {
      *
      * @throws V2Error describing the comparison that failed
      */
-    static void requireEqual(Look look, Node node, Wish wish) {
+    static void requireEqual(PathSnapshot snapshot, Node node, WriteRequest writeRequest) {
         if (node.isDir()) {
-            throw new V2Error(V2Error.NOT_FILE, wish.path(), look.revision());
+            throw new V2Error(V2Error.NOT_FILE, writeRequest.path(), snapshot.revision());
         }
-        boolean index = wish.prevIndex() == 0 || wish.prevIndex() == node.modified();
-        boolean same = wish.prevValue().isEmpty()
-                || wish.prevValue().equals(node.entry().value());
-        String values = "[" + wish.prevValue() + " != " + node.entry().value() + "]";
-        String indexes = "[" + wish.prevIndex() + " != " + node.modified() + "]";
+        boolean index = writeRequest.prevIndex() == 0 || writeRequest.prevIndex() == node.modified();
+        boolean same = writeRequest.prevValue().isEmpty()
+                || writeRequest.prevValue().equals(node.entry().value());
+        String values = "[" + writeRequest.prevValue() + " != " + node.entry().value() + "]";
+        String indexes = "[" + writeRequest.prevIndex() + " != " + node.modified() + "]";
         if (!index || !same) {
             String why = index ? values : same ? indexes : values + " " + indexes;
-            throw new V2Error(V2Error.TEST_FAILED, why, look.revision());
+            throw new V2Error(V2Error.TEST_FAILED, why, snapshot.revision());
         }
     }
 
@@ -119,31 +119,31 @@ final class Write {
     /** Includes the descendants that have no TTL of their own in this write. */
     void take(List<Node> below, Paths paths) {
         below.stream().filter(node -> node.entry().expires() == 0).forEach(along::add);
-        if (along.size() > MOST_ALONG) {
+        if (along.size() > MAX_DESCENDANTS) {
             throw new V2Error(
                     V2Error.INVALID_FIELD,
-                    wish.path() + " holds more than " + MOST_ALONG + " nodes: its TTL cannot be changed",
-                    look.revision());
+                    writeRequest.path() + " holds more than " + MAX_DESCENDANTS + " nodes: its TTL cannot be changed",
+                    snapshot.revision());
         }
         // Require that no descendant was modified or added.
         conditions.add(Compare.newBuilder()
-                .setKey(paths.below(wish.path()))
-                .setRangeEnd(paths.behind(wish.path()))
+                .setKey(paths.below(writeRequest.path()))
+                .setRangeEnd(paths.rangeEnd(writeRequest.path()))
                 .setTarget(Compare.CompareTarget.MOD)
                 .setResult(Compare.CompareResult.LESS)
-                .setModRevision(look.revision() + 1)
+                .setModRevision(snapshot.revision() + 1)
                 .build());
     }
 
     TxnResponse send(Api api) {
         long lease = lease(api);
         TxnRequest.Builder txn = TxnRequest.newBuilder().addAllCompare(conditions);
-        Node ending = look.endingAbove();
-        for (String missing : look.missingAbove()) {
+        Node ending = snapshot.firstExpiringAncestor();
+        for (String missing : snapshot.missingAbove()) {
             Entry entry = new Entry(true, "create", 0, 0, true, "");
             txn.addSuccess(put(missing, entry, ending == null ? 0 : ending.lease()));
         }
-        txn.addSuccess(put(wish.path(), new Entry(dir, action, created, expires, wish.refresh(), value), lease));
+        txn.addSuccess(put(writeRequest.path(), new Entry(dir, action, created, expires, writeRequest.refresh(), value), lease));
         for (Node node : along) {
             Entry old = node.entry();
             Entry same = new Entry(old.dir(), old.action(), node.created(), 0, true, old.value());
@@ -155,7 +155,7 @@ final class Write {
     private RequestOp put(String path, Entry entry, long lease) {
         return RequestOp.newBuilder()
                 .setRequestPut(PutRequest.newBuilder()
-                        .setKey(look.paths().key(path))
+                        .setKey(snapshot.paths().key(path))
                         .setValue(entry.encode())
                         .setLease(lease))
                 .build();
@@ -166,8 +166,8 @@ final class Write {
      * directory expire with it.
      */
     private long lease(Api api) {
-        Node ending = look.endingAbove();
-        Long ttl = wish.ttl();
+        Node ending = snapshot.firstExpiringAncestor();
+        Long ttl = writeRequest.ttl();
         long now = System.currentTimeMillis();
         if (ttl == null || ending != null && ending.entry().expires() < now + TimeUnit.SECONDS.toMillis(ttl)) {
             return ending == null ? 0 : ending.lease();
@@ -181,7 +181,7 @@ final class Write {
 
     Event event(long revision) {
         ShownNode node = ShownNode.of(
-                wish.path(), dir ? null : value, dir, expires, revision, created == 0 ? revision : created);
+                writeRequest.path(), dir ? null : value, dir, expires, revision, created == 0 ? revision : created);
         return new Event(action, node, before == null ? null : before.shown(), revision);
     }
 

@@ -25,10 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests bootstrapping through another cluster with {@code --discovery-token} and {@code --discovery-endpoints}. */
 class DiscoveryIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final List<Node> nodes = new ArrayList<>();
 
@@ -39,7 +39,7 @@ class DiscoveryIT {
 
     @Test
     void discoversPeersThroughQuoin() throws Exception {
-        try (RegistryNode registry = new RegistryNode(ServerProgram.underTest(), folder)) {
+        try (RegistryNode registry = new RegistryNode(ServerProgram.underTest(), directory)) {
             findEachOther(registry);
             refuseOneTooMany(registry);
             refuseBadTokens(registry);
@@ -49,7 +49,7 @@ class DiscoveryIT {
     @Test
     void discoversPeersThroughEtcd() throws Exception {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
-        try (RegistryNode registry = new RegistryNode(Peer.require().server(), folder)) {
+        try (RegistryNode registry = new RegistryNode(Peer.require().server(), directory)) {
             findEachOther(registry);
             refuseOneTooMany(registry);
         }
@@ -57,7 +57,7 @@ class DiscoveryIT {
 
     @Test
     void discoversPeersWithTlsAndAuth() throws Exception {
-        try (RegistryNode registry = new RegistryNode(ServerProgram.underTest(), folder)) {
+        try (RegistryNode registry = new RegistryNode(ServerProgram.underTest(), directory)) {
             registry.size("secure", "3");
             registry.admitOnly("finder", "secret");
             UnaryOperator<NodeSpec> user = spec -> spec.flag("--discovery-endpoints", registry.secureUrl())
@@ -85,7 +85,7 @@ class DiscoveryIT {
                 .awaitLine(
                         line -> line.contains("retry connecting to discovery service")
                                 && line.contains("context deadline exceeded"),
-                        PATIENCE,
+                        TIMEOUT,
                         "the discovery retry message");
         node.terminate();
         refused(
@@ -133,14 +133,14 @@ class DiscoveryIT {
     }
 
     private static void refused(NodeSpec spec, String message) {
-        CommandResult result = spec.command().run("", PATIENCE);
+        CommandResult result = spec.command().run("", TIMEOUT);
         assertThat(result.exitCode()).as(result.errors()).isEqualTo(1);
         assertThat(result.errors().lines().filter(line -> !line.startsWith("{")))
                 .containsExactly("quoin: " + message);
     }
 
     private NodeSpec spec(String name, String token, String endpoint) {
-        return NodeSpec.on(Ports.free(), ServerProgram.underTest(), folder.resolve(name))
+        return NodeSpec.on(Ports.free(), ServerProgram.underTest(), directory.resolve(name))
                 .without("--initial-cluster")
                 .without("--initial-cluster-token")
                 .flag("--name", name)

@@ -29,21 +29,21 @@ import java.nio.file.Path;
 final class RegistryNode implements AutoCloseable {
     private static final String PREFIX = "/_etcd/registry/";
 
-    private final Path folder;
+    private final Path directory;
     private final Ports ports = Ports.free();
     private final int securePort = Ports.free().client();
     private final Node node;
 
-    RegistryNode(ServerProgram program, Path folder) throws IOException {
-        this.folder = folder;
+    RegistryNode(ServerProgram program, Path directory) throws IOException {
+        this.directory = directory;
         Authority authority = Authority.named("registry");
-        Files.writeString(folder.resolve("registry-ca.crt"), authority.pem());
-        authority.certificate("registry").hosts("127.0.0.1").issue().write(folder, "registry");
-        authority.certificate("member").forClients().issue().write(folder, "member");
-        node = NodeSpec.on(ports, program, folder.resolve("registry"))
+        Files.writeString(directory.resolve("registry-ca.crt"), authority.pem());
+        authority.certificate("registry").hosts("127.0.0.1").issue().write(directory, "registry");
+        authority.certificate("member").forClients().issue().write(directory, "member");
+        node = NodeSpec.on(ports, program, directory.resolve("registry"))
                 .flag("--listen-client-urls", ports.clientUrl() + "," + secureUrl())
-                .flag("--cert-file", folder.resolve("registry.crt").toString())
-                .flag("--key-file", folder.resolve("registry.key").toString())
+                .flag("--cert-file", directory.resolve("registry.crt").toString())
+                .flag("--key-file", directory.resolve("registry.key").toString())
                 .flag("--trusted-ca-file", authorityFile())
                 .flag("--client-cert-auth", "true")
                 .start();
@@ -58,12 +58,12 @@ final class RegistryNode implements AutoCloseable {
     }
 
     String authorityFile() {
-        return folder.resolve("registry-ca.crt").toString();
+        return directory.resolve("registry-ca.crt").toString();
     }
 
     /** Returns the path of a client certificate that the service accepts, or of its key. */
     String memberFile(String ending) {
-        return folder.resolve("member." + ending).toString();
+        return directory.resolve("member." + ending).toString();
     }
 
     /** Sets the expected cluster size for a discovery token. */

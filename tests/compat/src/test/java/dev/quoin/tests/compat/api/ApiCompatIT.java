@@ -89,7 +89,7 @@ class ApiCompatIT {
             scenario.talk().accept(conversation);
         } catch (StatusRuntimeException | AssertionError e) {
             throw new AssertionError(
-                    node.spec().program() + " broke off: " + scenario.name() + "\n" + node.lastWords(), e);
+                    node.spec().program() + " broke off: " + scenario.name() + "\n" + node.logTail(), e);
         }
     }
 

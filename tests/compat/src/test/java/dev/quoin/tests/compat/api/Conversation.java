@@ -34,7 +34,7 @@ final class Conversation {
     }
 
     /** Sends a request and returns the response, or an empty response on error. */
-    Message ask(EtcdMethods method, Message request) {
+    Message call(EtcdMethods method, Message request) {
         String title = method.path().replaceFirst(".*/", "") + " " + Texts.of(request);
         try {
             Message response = client.call(method, request, Message.class);
@@ -46,26 +46,26 @@ final class Conversation {
         }
     }
 
-    Message ask(EtcdMethods method, Message.Builder request) {
-        return ask(method, request.build());
+    Message call(EtcdMethods method, Message.Builder request) {
+        return call(method, request.build());
     }
 
     /**
      * Streams a range. The server may choose any chunk boundaries, but only the last chunk may have a header and a
      * count.
      */
-    void askRangeStream(RangeRequest request) {
+    void callRangeStream(RangeRequest request) {
         String title = "RangeStream " + Texts.of(request);
         try {
             RangeResponse.Builder whole = RangeResponse.newBuilder();
-            List<RangeResponse> pieces = client
+            List<RangeResponse> chunks = client
                     .collect(EtcdMethods.KV_RANGE_STREAM, request, dev.quoin.protocol.rpc.RangeStreamResponse.class)
                     .stream()
                     .map(dev.quoin.protocol.rpc.RangeStreamResponse::getRangeResponse)
                     .toList();
-            pieces.forEach(whole::mergeFrom);
-            long headers = pieces.stream().filter(RangeResponse::hasHeader).count();
-            long counts = pieces.stream().filter(piece -> piece.getCount() > 0).count();
+            chunks.forEach(whole::mergeFrom);
+            long headers = chunks.stream().filter(RangeResponse::hasHeader).count();
+            long counts = chunks.stream().filter(chunk -> chunk.getCount() > 0).count();
             note(title, Texts.of(whole.build()) + " pieces with header: " + headers + ", with count: " + counts);
         } catch (StatusRuntimeException e) {
             note(title, error(e.getStatus()));
@@ -86,8 +86,8 @@ final class Conversation {
     }
 
     /** Opens a stream of watches. */
-    WatchTalk watch() {
-        return new WatchTalk(this, client.open(EtcdMethods.WATCH));
+    WatchRecorder watch() {
+        return new WatchRecorder(this, client.open(EtcdMethods.WATCH));
     }
 
     /** Sends keep-alives sequentially on one stream and records each response. */

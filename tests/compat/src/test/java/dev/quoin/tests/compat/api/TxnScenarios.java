@@ -40,7 +40,7 @@ final class TxnScenarios {
                 new Scenario(
                         "unknown orders in transactions",
                         7,
-                        talk -> askOps(talk, op(range("txn/y").setSortTargetValue(99)))),
+                        talk -> callOps(talk, op(range("txn/y").setSortTargetValue(99)))),
                 new Scenario("refused transactions", TxnScenarios::refused));
     }
 
@@ -49,25 +49,25 @@ final class TxnScenarios {
         for (CompareResult result :
                 List.of(CompareResult.EQUAL, CompareResult.NOT_EQUAL, CompareResult.GREATER, CompareResult.LESS)) {
             for (long difference = -1; difference <= 1; difference++) {
-                ask(talk, compare("txn/a", result, CompareTarget.VERSION).setVersion(1 + difference));
-                ask(talk, compare("txn/a", result, CompareTarget.CREATE).setCreateRevision(revision + difference));
-                ask(talk, compare("txn/a", result, CompareTarget.MOD).setModRevision(revision + difference));
+                call(talk, compare("txn/a", result, CompareTarget.VERSION).setVersion(1 + difference));
+                call(talk, compare("txn/a", result, CompareTarget.CREATE).setCreateRevision(revision + difference));
+                call(talk, compare("txn/a", result, CompareTarget.MOD).setModRevision(revision + difference));
             }
             for (String value : List.of("", "l", "m", "mm", "n")) {
-                ask(talk, compare("txn/a", result, CompareTarget.VALUE).setValue(bytes(value)));
-                ask(talk, compare("txn/absent", result, CompareTarget.VALUE).setValue(bytes(value)));
+                call(talk, compare("txn/a", result, CompareTarget.VALUE).setValue(bytes(value)));
+                call(talk, compare("txn/absent", result, CompareTarget.VALUE).setValue(bytes(value)));
             }
-            ask(talk, compare("txn/absent", result, CompareTarget.VERSION).setVersion(0));
-            ask(talk, compare("txn/absent", result, CompareTarget.CREATE).setCreateRevision(0));
-            ask(talk, compare("txn/absent", result, CompareTarget.MOD).setModRevision(0));
-            ask(talk, compare("txn/absent", result, CompareTarget.LEASE).setLease(0));
+            call(talk, compare("txn/absent", result, CompareTarget.VERSION).setVersion(0));
+            call(talk, compare("txn/absent", result, CompareTarget.CREATE).setCreateRevision(0));
+            call(talk, compare("txn/absent", result, CompareTarget.MOD).setModRevision(0));
+            call(talk, compare("txn/absent", result, CompareTarget.LEASE).setLease(0));
         }
-        ask(talk, compare("txn/a", CompareResult.EQUAL, CompareTarget.VERSION));
-        ask(talk, compare("txn/a", CompareResult.EQUAL, CompareTarget.MOD).setVersion(1));
-        ask(talk, compare("txn/a", CompareResult.EQUAL, CompareTarget.VALUE));
-        ask(talk, compare("", CompareResult.EQUAL, CompareTarget.VERSION));
-        ask(talk, compare("txn/a", CompareResult.EQUAL, CompareTarget.VERSION).setTargetValue(99));
-        ask(talk, compare("txn/a", CompareResult.EQUAL, CompareTarget.VERSION).setResultValue(99));
+        call(talk, compare("txn/a", CompareResult.EQUAL, CompareTarget.VERSION));
+        call(talk, compare("txn/a", CompareResult.EQUAL, CompareTarget.MOD).setVersion(1));
+        call(talk, compare("txn/a", CompareResult.EQUAL, CompareTarget.VALUE));
+        call(talk, compare("", CompareResult.EQUAL, CompareTarget.VERSION));
+        call(talk, compare("txn/a", CompareResult.EQUAL, CompareTarget.VERSION).setTargetValue(99));
+        call(talk, compare("txn/a", CompareResult.EQUAL, CompareTarget.VERSION).setResultValue(99));
     }
 
     private static void rangeCompares(Conversation talk) {
@@ -76,20 +76,20 @@ final class TxnScenarios {
         talk.put("txn/r/c", "2");
         for (CompareResult result :
                 List.of(CompareResult.EQUAL, CompareResult.NOT_EQUAL, CompareResult.GREATER, CompareResult.LESS)) {
-            ask(talk, over("txn/r/", result, CompareTarget.VALUE).setValue(bytes("1")));
-            ask(talk, over("txn/r/", result, CompareTarget.VALUE).setValue(bytes("3")));
-            ask(talk, over("txn/r/", result, CompareTarget.VERSION).setVersion(1));
-            ask(talk, over("txn/r/", result, CompareTarget.MOD).setModRevision(revision));
-            ask(talk, over("txn/r/", result, CompareTarget.CREATE).setCreateRevision(revision + 3));
-            ask(talk, over("txn/none/", result, CompareTarget.VERSION).setVersion(0));
-            ask(talk, over("txn/none/", result, CompareTarget.VALUE).setValue(bytes("1")));
+            call(talk, over("txn/r/", result, CompareTarget.VALUE).setValue(bytes("1")));
+            call(talk, over("txn/r/", result, CompareTarget.VALUE).setValue(bytes("3")));
+            call(talk, over("txn/r/", result, CompareTarget.VERSION).setVersion(1));
+            call(talk, over("txn/r/", result, CompareTarget.MOD).setModRevision(revision));
+            call(talk, over("txn/r/", result, CompareTarget.CREATE).setCreateRevision(revision + 3));
+            call(talk, over("txn/none/", result, CompareTarget.VERSION).setVersion(0));
+            call(talk, over("txn/none/", result, CompareTarget.VALUE).setValue(bytes("1")));
         }
-        ask(
+        call(
                 talk,
                 over("txn/r/", CompareResult.EQUAL, CompareTarget.VALUE)
                         .setValue(bytes("1"))
                         .setRangeEnd(bytes("txn/r/c")));
-        ask(
+        call(
                 talk,
                 over("txn/r/", CompareResult.EQUAL, CompareTarget.VERSION)
                         .setVersion(1)
@@ -97,14 +97,14 @@ final class TxnScenarios {
     }
 
     private static void leaseCompares(Conversation talk) {
-        talk.ask(LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(4711).setTTL(600));
-        talk.ask(KV_PUT, put("txn/l", "v").setLease(4711));
+        talk.call(LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(4711).setTTL(600));
+        talk.call(KV_PUT, put("txn/l", "v").setLease(4711));
         for (CompareResult result :
                 List.of(CompareResult.EQUAL, CompareResult.NOT_EQUAL, CompareResult.GREATER, CompareResult.LESS)) {
-            ask(talk, compare("txn/l", result, CompareTarget.LEASE).setLease(4711));
-            ask(talk, compare("txn/l", result, CompareTarget.LEASE).setLease(0));
+            call(talk, compare("txn/l", result, CompareTarget.LEASE).setLease(4711));
+            call(talk, compare("txn/l", result, CompareTarget.LEASE).setLease(0));
         }
-        talk.ask(LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(4711));
+        talk.call(LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(4711));
     }
 
     private static void branches(Conversation talk) {
@@ -121,17 +121,17 @@ final class TxnScenarios {
                 .addFailure(op(delete("txn/b/a").setPrevKv(true)))
                 .addFailure(op(prefix("txn/b/")))
                 .addFailure(op(prefix("txn/b/").setCountOnly(true)));
-        talk.ask(KV_TXN, txn);
-        talk.ask(KV_TXN, txn);
-        talk.ask(KV_TXN, txn);
-        talk.ask(KV_TXN, TxnRequest.getDefaultInstance());
-        talk.ask(
+        talk.call(KV_TXN, txn);
+        talk.call(KV_TXN, txn);
+        talk.call(KV_TXN, txn);
+        talk.call(KV_TXN, TxnRequest.getDefaultInstance());
+        talk.call(
                 KV_TXN,
                 TxnRequest.newBuilder()
                         .addSuccess(op(prefix("txn/b/")))
                         .addSuccess(op(prefix("txn/b/").setSerializable(true))));
-        talk.ask(KV_TXN, TxnRequest.newBuilder().addSuccess(op(delete("txn/none"))));
-        talk.ask(KV_RANGE, prefix("txn/b/"));
+        talk.call(KV_TXN, TxnRequest.newBuilder().addSuccess(op(delete("txn/none"))));
+        talk.call(KV_RANGE, prefix("txn/b/"));
     }
 
     private static void nested(Conversation talk) {
@@ -143,19 +143,19 @@ final class TxnScenarios {
                 .addFailure(op(put("txn/n/b", "inner saw the state before")))
                 .addSuccess(op(prefix("txn/n/")))
                 .addFailure(op(prefix("txn/n/")));
-        talk.ask(
+        talk.call(
                 KV_TXN,
                 TxnRequest.newBuilder()
                         .addSuccess(op(put("txn/n/a", "2")))
                         .addSuccess(op(inner))
                         .addSuccess(op(delete("txn/n/c")))
                         .addSuccess(op(prefix("txn/n/"))));
-        talk.ask(KV_RANGE, prefix("txn/n/"));
-        talk.ask(
+        talk.call(KV_RANGE, prefix("txn/n/"));
+        talk.call(
                 KV_TXN,
                 TxnRequest.newBuilder().addSuccess(op(TxnRequest.newBuilder().addSuccess(op(inner)))));
-        talk.ask(KV_TXN, TxnRequest.newBuilder().addSuccess(op(TxnRequest.newBuilder())));
-        talk.ask(
+        talk.call(KV_TXN, TxnRequest.newBuilder().addSuccess(op(TxnRequest.newBuilder())));
+        talk.call(
                 KV_TXN,
                 TxnRequest.newBuilder()
                         .addSuccess(op(TxnRequest.newBuilder()
@@ -164,61 +164,61 @@ final class TxnScenarios {
     }
 
     private static void duplicates(Conversation talk) {
-        askOps(talk, op(put("txn/d", "1")), op(put("txn/d", "2")));
-        askOps(talk, op(put("txn/d", "1")), op(delete("txn/d")));
-        askOps(talk, op(delete("txn/d")), op(put("txn/d", "1")));
-        askOps(talk, op(delete("txn/").setRangeEnd(bytes("txn0"))), op(put("txn/d", "1")));
-        askOps(talk, op(delete("txn/d")), op(delete("txn/d")));
-        askOps(talk, op(put("txn/d", "1")), op(TxnRequest.newBuilder().addSuccess(op(put("txn/d", "2")))));
-        askOps(talk, op(put("txn/d", "1")), op(TxnRequest.newBuilder().addFailure(op(delete("txn/d")))));
-        askOps(
+        callOps(talk, op(put("txn/d", "1")), op(put("txn/d", "2")));
+        callOps(talk, op(put("txn/d", "1")), op(delete("txn/d")));
+        callOps(talk, op(delete("txn/d")), op(put("txn/d", "1")));
+        callOps(talk, op(delete("txn/").setRangeEnd(bytes("txn0"))), op(put("txn/d", "1")));
+        callOps(talk, op(delete("txn/d")), op(delete("txn/d")));
+        callOps(talk, op(put("txn/d", "1")), op(TxnRequest.newBuilder().addSuccess(op(put("txn/d", "2")))));
+        callOps(talk, op(put("txn/d", "1")), op(TxnRequest.newBuilder().addFailure(op(delete("txn/d")))));
+        callOps(
                 talk,
                 op(TxnRequest.newBuilder().addSuccess(op(put("txn/d", "1")))),
                 op(TxnRequest.newBuilder().addFailure(op(put("txn/d", "2")))));
-        askOps(
+        callOps(
                 talk,
                 op(TxnRequest.newBuilder().addSuccess(op(put("txn/d", "1"))).addFailure(op(put("txn/d", "2")))));
-        askOps(talk, op(put("txn/d", "1")), op(range("txn/d")), op(range("txn/d")));
+        callOps(talk, op(put("txn/d", "1")), op(range("txn/d")), op(range("txn/d")));
     }
 
     private static void refused(Conversation talk) {
-        askOps(talk, RequestOp.newBuilder());
-        askOps(talk, op(put("", "1")));
-        askOps(talk, op(range("")));
-        askOps(talk, op(delete("")));
-        askOps(talk, op(put("txn/x", "1").setIgnoreValue(true)));
-        askOps(talk, op(put("txn/x", "").setIgnoreValue(true)));
-        askOps(talk, op(put("txn/y", "1")), op(put("txn/x", "").setIgnoreLease(true)));
-        askOps(talk, op(put("txn/y", "1")), op(put("txn/x", "1").setLease(99)));
-        askOps(talk, op(put("txn/y", "1")), op(range("txn/y").setRevision(1_000_000)));
-        askOps(talk, op(put("txn/y", "1")), op(range("txn/y").setRevision(1)));
-        talk.ask(KV_RANGE, range("txn/y"));
+        callOps(talk, RequestOp.newBuilder());
+        callOps(talk, op(put("", "1")));
+        callOps(talk, op(range("")));
+        callOps(talk, op(delete("")));
+        callOps(talk, op(put("txn/x", "1").setIgnoreValue(true)));
+        callOps(talk, op(put("txn/x", "").setIgnoreValue(true)));
+        callOps(talk, op(put("txn/y", "1")), op(put("txn/x", "").setIgnoreLease(true)));
+        callOps(talk, op(put("txn/y", "1")), op(put("txn/x", "1").setLease(99)));
+        callOps(talk, op(put("txn/y", "1")), op(range("txn/y").setRevision(1_000_000)));
+        callOps(talk, op(put("txn/y", "1")), op(range("txn/y").setRevision(1)));
+        talk.call(KV_RANGE, range("txn/y"));
         TxnRequest.Builder many = TxnRequest.newBuilder();
         for (int i = 0; i < 128; i++) {
             many.addCompare(compare("txn/many", CompareResult.EQUAL, CompareTarget.VERSION)
                     .setVersion(0));
         }
-        talk.ask(KV_TXN, many);
-        talk.ask(KV_TXN, many.addCompare(many.getCompare(0)));
+        talk.call(KV_TXN, many);
+        talk.call(KV_TXN, many.addCompare(many.getCompare(0)));
         TxnRequest.Builder failures = TxnRequest.newBuilder();
         for (int i = 0; i < 129; i++) {
             failures.addFailure(op(range("txn/many")));
         }
-        talk.ask(KV_TXN, failures);
-        talk.ask(KV_TXN, TxnRequest.newBuilder().addSuccess(op(failures)));
+        talk.call(KV_TXN, failures);
+        talk.call(KV_TXN, TxnRequest.newBuilder().addSuccess(op(failures)));
     }
 
     /** Sends a transaction with one comparison and no operations. The response shows whether the comparison holds. */
-    private static void ask(Conversation talk, Compare.Builder compare) {
-        talk.ask(KV_TXN, TxnRequest.newBuilder().addCompare(compare));
+    private static void call(Conversation talk, Compare.Builder compare) {
+        talk.call(KV_TXN, TxnRequest.newBuilder().addCompare(compare));
     }
 
-    private static void askOps(Conversation talk, RequestOp.Builder... operations) {
+    private static void callOps(Conversation talk, RequestOp.Builder... operations) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (RequestOp.Builder operation : operations) {
             txn.addSuccess(operation);
         }
-        talk.ask(KV_TXN, txn);
+        talk.call(KV_TXN, txn);
     }
 
     private static Compare.Builder compare(String key, CompareResult result, CompareTarget target) {

@@ -35,15 +35,15 @@ final class WatchScenarios {
     }
 
     private static void fromNow(Conversation talk) {
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             watch.create(key("watch/now"));
             talk.put("watch/now", "1");
-            watch.answer("first event");
+            watch.recordResponse("first event");
             talk.put("watch/other", "1");
             talk.put("watch/now", "2");
-            watch.answer("second event");
-            talk.ask(KV_DELETE_RANGE, delete("watch/now"));
-            watch.answer("deletion").cancel(0);
+            watch.recordResponse("second event");
+            talk.call(KV_DELETE_RANGE, delete("watch/now"));
+            watch.recordResponse("deletion").cancel(0);
         }
     }
 
@@ -51,9 +51,9 @@ final class WatchScenarios {
         long first = talk.put("watch/past/a", "1");
         talk.put("watch/past/b", "1");
         talk.put("watch/past/a", "2");
-        talk.ask(KV_DELETE_RANGE, delete("watch/past/b"));
+        talk.call(KV_DELETE_RANGE, delete("watch/past/b"));
         talk.put("watch/past/c", "1");
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             watch.create(prefix("watch/past/").setStartRevision(first)).events(5);
             watch.create(key("watch/past/a").setStartRevision(first + 1)).events(1);
             watch.create(prefix("watch/past/").setStartRevision(first + 3)).events(2);
@@ -64,7 +64,7 @@ final class WatchScenarios {
 
     private static void fromFuture(Conversation talk) {
         long now = talk.put("watch/future", "1");
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             watch.create(key("watch/future").setStartRevision(now + 2));
             talk.put("watch/future", "too early");
             talk.put("watch/future", "in time");
@@ -73,17 +73,17 @@ final class WatchScenarios {
     }
 
     private static void filters(Conversation talk) {
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             watch.create(key("watch/filter").addFilters(FilterType.NOPUT));
             watch.create(key("watch/filter").addFilters(FilterType.NODELETE).setStartRevision(1_000_000));
             watch.cancel(1);
             talk.put("watch/filter", "1");
-            talk.ask(KV_DELETE_RANGE, delete("watch/filter"));
+            talk.call(KV_DELETE_RANGE, delete("watch/filter"));
             watch.events(1);
         }
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             long first = talk.put("watch/filter", "2");
-            talk.ask(KV_DELETE_RANGE, delete("watch/filter"));
+            talk.call(KV_DELETE_RANGE, delete("watch/filter"));
             talk.put("watch/filter", "3");
             watch.create(key("watch/filter").addFilters(FilterType.NODELETE).setStartRevision(first))
                     .events(2);
@@ -97,35 +97,35 @@ final class WatchScenarios {
     private static void previous(Conversation talk) {
         long first = talk.put("watch/prev", "1");
         talk.put("watch/prev", "2");
-        talk.ask(KV_DELETE_RANGE, delete("watch/prev"));
+        talk.call(KV_DELETE_RANGE, delete("watch/prev"));
         talk.put("watch/prev", "3");
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             watch.create(key("watch/prev").setPrevKv(true).setStartRevision(first))
                     .events(4);
             talk.put("watch/prev", "4");
             watch.events(1);
-            talk.ask(KV_DELETE_RANGE, delete("watch/prev"));
+            talk.call(KV_DELETE_RANGE, delete("watch/prev"));
             watch.events(1);
         }
     }
 
     private static void several(Conversation talk) {
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             watch.create(key("watch/several/a")).create(key("watch/several/b")).create(key("watch/several/c"));
             talk.put("watch/several/b", "1");
-            watch.answer("event of b");
+            watch.recordResponse("event of b");
             watch.cancel(1);
             talk.put("watch/several/b", "2");
             talk.put("watch/several/c", "1");
-            watch.answer("event of c");
+            watch.recordResponse("event of c");
             talk.put("watch/several/a", "1");
-            watch.answer("event of a");
+            watch.recordResponse("event of a");
             watch.create(key("watch/several/b"));
         }
     }
 
     private static void ids(Conversation talk) {
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             watch.create(key("watch/id/a").setWatchId(7));
             watch.create(key("watch/id/b").setWatchId(7));
             watch.create(key("watch/id/c").setWatchId(1));
@@ -136,21 +136,21 @@ final class WatchScenarios {
             watch.create(key("watch/id/g").setRangeEnd(bytes("watch/id/a")));
             watch.create(key(""));
             talk.put("watch/id/f", "1");
-            watch.answer("event of f");
+            watch.recordResponse("event of f");
         }
     }
 
     private static void progress(Conversation talk) {
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             watch.create(key("watch/progress")).progress();
             talk.put("watch/progress", "1");
-            watch.answer("event").progress();
+            watch.recordResponse("event").progress();
             talk.put("watch/elsewhere", "1");
             watch.progress();
         }
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             watch.create(key("watch/idle").setProgressNotify(true));
-            watch.answer("progress without a question");
+            watch.recordResponse("progress without a question");
         }
     }
 
@@ -162,9 +162,9 @@ final class WatchScenarios {
             for (int key = 0; key < 3; key++) {
                 txn.addSuccess(op("watch/fragment/" + key, letter.repeat(450_000)));
             }
-            talk.ask(KV_TXN, txn);
+            talk.call(KV_TXN, txn);
         }
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             WatchCreateRequest.Builder second =
                     prefix("watch/fragment/").setStartRevision(first + 1).setPrevKv(true);
             watch.create(second.clone().setFragment(true)).fragments(3);
@@ -175,18 +175,18 @@ final class WatchScenarios {
     }
 
     private static void atomic(Conversation talk) {
-        try (WatchTalk watch = talk.watch()) {
+        try (WatchRecorder watch = talk.watch()) {
             watch.create(prefix("watch/atomic/"));
-            talk.ask(
+            talk.call(
                     KV_TXN,
                     TxnRequest.newBuilder()
                             .addSuccess(op("watch/atomic/b", "1"))
                             .addSuccess(op("watch/atomic/a", "1"))
                             .addSuccess(op("watch/elsewhere", "2"))
                             .addSuccess(op("watch/atomic/c", "1")));
-            watch.answer("one response for one revision");
-            talk.ask(KV_DELETE_RANGE, delete("watch/atomic/").setRangeEnd(bytes("watch/atomic0")));
-            watch.answer("all deletions in one response");
+            watch.recordResponse("one response for one revision");
+            talk.call(KV_DELETE_RANGE, delete("watch/atomic/").setRangeEnd(bytes("watch/atomic0")));
+            watch.recordResponse("all deletions in one response");
         }
     }
 
@@ -194,14 +194,14 @@ final class WatchScenarios {
         long first = talk.put("watch/compacted", "1");
         talk.put("watch/compacted", "2");
         talk.put("watch/compacted", "3");
-        try (WatchTalk watch = talk.watch()) {
-            talk.ask(KV_COMPACT, CompactionRequest.newBuilder().setRevision(first + 1));
+        try (WatchRecorder watch = talk.watch()) {
+            talk.call(KV_COMPACT, CompactionRequest.newBuilder().setRevision(first + 1));
             watch.create(key("watch/compacted").setStartRevision(first));
-            watch.answer("end of a watch that starts too early");
+            watch.recordResponse("end of a watch that starts too early");
             watch.create(key("watch/compacted").setStartRevision(first + 1).setPrevKv(true))
                     .events(2);
             watch.create(key("watch/compacted").setStartRevision(1));
-            watch.answer("end of a watch that starts far too early");
+            watch.recordResponse("end of a watch that starts far too early");
         }
     }
 

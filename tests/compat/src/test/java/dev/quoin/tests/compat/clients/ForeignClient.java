@@ -79,10 +79,10 @@ enum ForeignClient {
         return inFolder(words, RUN);
     }
 
-    private CommandResult inFolder(List<String> words, Duration patience) {
+    private CommandResult inFolder(List<String> words, Duration timeout) {
         List<String> all = new ArrayList<>(List.of("env", "-C", folder().toString()));
         all.addAll(words);
-        return new Command(all).run("", patience);
+        return new Command(all).run("", timeout);
     }
 
     private static Path created(Path folder) {

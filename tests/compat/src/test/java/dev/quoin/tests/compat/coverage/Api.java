@@ -52,7 +52,7 @@ final class Api {
      * Maps each response field to a predicate for source code that calls an RPC returning it. That suffices because
      * tests compare whole responses.
      */
-    Map<String, Predicate<String>> answerFields() {
+    Map<String, Predicate<String>> responseFields() {
         Map<String, Predicate<String>> all = new LinkedHashMap<>();
         for (MethodDescriptor method : methods) {
             Predicate<String> calls = calls(method);

@@ -36,7 +36,7 @@ class CoverageTest {
 
     @Test
     void everyResponseFieldIsCompared() {
-        check(api.answerFields());
+        check(api.responseFields());
     }
 
     @Test

@@ -25,9 +25,9 @@ import dev.quoin.protocol.rpc.AuthenticateRequest;
 /** Generates user and role requests. Authentication stays disabled, because the root user is never created. */
 final class AuthRequests {
 
-    private final Dice dice;
+    private final RandomValues dice;
 
-    AuthRequests(Dice dice) {
+    AuthRequests(RandomValues dice) {
         this.dice = dice;
     }
 

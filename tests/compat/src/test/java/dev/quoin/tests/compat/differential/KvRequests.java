@@ -11,9 +11,9 @@ final class KvRequests {
 
     private static final int TOO_LARGE = 1_600_000;
 
-    private final Dice dice;
+    private final RandomValues dice;
 
-    KvRequests(Dice dice) {
+    KvRequests(RandomValues dice) {
         this.dice = dice;
     }
 

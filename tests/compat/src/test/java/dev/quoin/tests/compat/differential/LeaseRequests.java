@@ -13,9 +13,9 @@ final class LeaseRequests {
     private static final long ENDS_SOON = 90;
     private static final long BASE = 10_000;
 
-    private final Dice dice;
+    private final RandomValues dice;
 
-    LeaseRequests(Dice dice) {
+    LeaseRequests(RandomValues dice) {
         this.dice = dice;
     }
 

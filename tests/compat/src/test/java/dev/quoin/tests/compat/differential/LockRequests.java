@@ -13,9 +13,9 @@ import dev.quoin.protocol.method.EtcdMethods;
 /** Generates lock and election requests. Each lease has its own lock and election, so no request ever blocks. */
 final class LockRequests {
 
-    private final Dice dice;
+    private final RandomValues dice;
 
-    LockRequests(Dice dice) {
+    LockRequests(RandomValues dice) {
         this.dice = dice;
     }
 

@@ -33,7 +33,7 @@ final class Pair implements AutoCloseable {
     /** An error begins with its code. */
     private static final Pattern REFUSED = Pattern.compile("[A-Z_]+: ");
 
-    private static final long PATIENCE_NANOS = 5_000_000_000L;
+    private static final long TIMEOUT_NANOS = 5_000_000_000L;
     private static final long PAUSE_NANOS = 5_000_000;
 
     /** Harmless requests that probe for services which a server may not implement. */
@@ -81,7 +81,7 @@ final class Pair implements AutoCloseable {
     /** Runs a step on both servers. */
     Optional<Difference> run(Step planned) {
         Step step = planned.at(head());
-        if (Accepted.avoids(step, compactions) || isNotServed(step.method())) {
+        if (AcceptedDifference.avoids(step, compactions) || isNotServed(step.method())) {
             return Optional.empty();
         }
         if (endsWatches(step)) {
@@ -91,9 +91,9 @@ final class Pair implements AutoCloseable {
             }
         }
         steps.add(step);
-        String answer = expected.run(step);
-        Optional<Difference> difference = compare(step, answer);
-        if (!REFUSED.matcher(answer).lookingAt()) {
+        String response = expected.run(step);
+        Optional<Difference> difference = compare(step, response);
+        if (!REFUSED.matcher(response).lookingAt()) {
             follow(step);
         }
         return difference;
@@ -108,8 +108,8 @@ final class Pair implements AutoCloseable {
                 || step.kind() == Step.Kind.WATCH && ((WatchRequest) step.request()).hasCancelRequest();
     }
 
-    private Optional<Difference> compare(Step step, String answer) {
-        return compare(Accepted.without(step, answer), Accepted.without(step, actual.run(step)));
+    private Optional<Difference> compare(Step step, String response) {
+        return compare(AcceptedDifference.without(step, response), AcceptedDifference.without(step, actual.run(step)));
     }
 
     private boolean isNotServed(EtcdMethods method) {
@@ -155,16 +155,16 @@ final class Pair implements AutoCloseable {
         for (int i = 0; i < STREAMS; i++) {
             if (i < ORDERED_STREAMS && !silent.contains(i)) {
                 Step ask = Step.onStream(Step.Kind.PROGRESS, i, WatchRequest.getDefaultInstance(), head());
-                String answer = expected.run(ask);
-                if (answer.startsWith(WatchStream.NO_PROGRESS)) {
+                String response = expected.run(ask);
+                if (response.startsWith(WatchStream.NO_PROGRESS)) {
                     silent.add(i);
                 }
-                Optional<Difference> progress = compare(ask, answer);
+                Optional<Difference> progress = compare(ask, response);
                 if (progress.isPresent()) {
                     return progress;
                 }
             }
-            long deadline = System.nanoTime() + PATIENCE_NANOS;
+            long deadline = System.nanoTime() + TIMEOUT_NANOS;
             while (!expected.stream(i).log().equals(actual.stream(i).log()) && System.nanoTime() < deadline) {
                 LockSupport.parkNanos(PAUSE_NANOS);
             }

@@ -6,7 +6,7 @@ import dev.quoin.protocol.rpc.CompactionRequest;
 /** Generates steps for the whole API from a seed and the store's current revision. */
 final class RequestStream {
 
-    private final Dice dice;
+    private final RandomValues dice;
     private final KvRequests kv;
     private final TxnRequests txn;
     private final LeaseRequests leases;
@@ -19,7 +19,7 @@ final class RequestStream {
     private long compacted = -1;
 
     RequestStream(long seed) {
-        dice = new Dice(seed);
+        dice = new RandomValues(seed);
         kv = new KvRequests(dice);
         txn = new TxnRequests(dice, kv);
         leases = new LeaseRequests(dice);

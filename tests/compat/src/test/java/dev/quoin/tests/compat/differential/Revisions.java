@@ -43,10 +43,10 @@ final class Revisions {
     }
 
     /** Returns the revision in the response header, or 0 if there is no header. */
-    static long told(Message answer) {
-        FieldDescriptor header = answer.getDescriptorForType().findFieldByName("header");
-        return header != null && answer.getField(header) instanceof dev.quoin.protocol.rpc.ResponseHeader told
-                ? told.getRevision()
+    static long headerRevision(Message response) {
+        FieldDescriptor header = response.getDescriptorForType().findFieldByName("header");
+        return header != null && response.getField(header) instanceof dev.quoin.protocol.rpc.ResponseHeader headerRevision
+                ? headerRevision.getRevision()
                 : 0;
     }
 }

@@ -19,11 +19,11 @@ import dev.quoin.protocol.rpc.StatusRequest;
 final class ServerRequests {
 
     /** The ID of a member that does not exist. */
-    private static final long STRANGER = 4711;
+    private static final long UNKNOWN_MEMBER = 4711;
 
-    private final Dice dice;
+    private final RandomValues dice;
 
-    ServerRequests(Dice dice) {
+    ServerRequests(RandomValues dice) {
         this.dice = dice;
     }
 
@@ -52,7 +52,7 @@ final class ServerRequests {
     private AlarmRequest alarm() {
         return AlarmRequest.newBuilder()
                 .setActionValue(dice.chance(10) ? 9 : dice.below(3))
-                .setMemberID(dice.coin() ? 0 : STRANGER)
+                .setMemberID(dice.coin() ? 0 : UNKNOWN_MEMBER)
                 .setAlarmValue(dice.chance(10) ? 9 : dice.below(3))
                 .build();
     }
@@ -83,19 +83,19 @@ final class ServerRequests {
             case 2 ->
                 Step.call(
                         EtcdMethods.MEMBER_REMOVE,
-                        MemberRemoveRequest.newBuilder().setID(STRANGER).build(),
+                        MemberRemoveRequest.newBuilder().setID(UNKNOWN_MEMBER).build(),
                         head);
             case 3 ->
                 Step.call(
                         EtcdMethods.MEMBER_PROMOTE,
-                        MemberPromoteRequest.newBuilder().setID(STRANGER).build(),
+                        MemberPromoteRequest.newBuilder().setID(UNKNOWN_MEMBER).build(),
                         head);
             case 4 -> Step.call(EtcdMethods.MEMBER_UPDATE, update(), head);
             default ->
                 Step.call(
                         EtcdMethods.MAINTENANCE_MOVE_LEADER,
                         MoveLeaderRequest.newBuilder()
-                                .setTargetID(dice.one(0L, STRANGER))
+                                .setTargetID(dice.one(0L, UNKNOWN_MEMBER))
                                 .build(),
                         head);
         };
@@ -111,7 +111,7 @@ final class ServerRequests {
     }
 
     private Message update() {
-        MemberUpdateRequest.Builder update = MemberUpdateRequest.newBuilder().setID(STRANGER);
+        MemberUpdateRequest.Builder update = MemberUpdateRequest.newBuilder().setID(UNKNOWN_MEMBER);
         return dice.one(
                 update.build(),
                 update.addPeerURLs("nonsense").build(),

@@ -24,7 +24,7 @@ import java.util.List;
 /** One of the two servers, with the connections to it. */
 final class Side implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int STREAMS = 3;
 
     private final Node node;
@@ -34,7 +34,7 @@ final class Side implements AutoCloseable {
 
     Side(NodeSpec spec) {
         node = spec.start();
-        client = new ApiClient(node.ports(), PATIENCE);
+        client = new ApiClient(node.ports(), TIMEOUT);
         for (int i = 0; i < STREAMS; i++) {
             streams.add(open());
         }
@@ -69,22 +69,22 @@ final class Side implements AutoCloseable {
         }
     }
 
-    private String text(Message request, Message answer) {
-        revision = Math.max(revision, Revisions.told(answer));
-        return Texts.of(Normal.of(request, answer));
+    private String text(Message request, Message response) {
+        revision = Math.max(revision, Revisions.headerRevision(response));
+        return Texts.of(ResponseNormalizer.of(request, response));
     }
 
     private RangeResponse collect(Message request) {
         RangeResponse.Builder whole = RangeResponse.newBuilder();
         client.collect(EtcdMethods.KV_RANGE_STREAM, request, RangeStreamResponse.class)
-                .forEach(piece -> whole.mergeFrom(piece.getRangeResponse()));
+                .forEach(chunk -> whole.mergeFrom(chunk.getRangeResponse()));
         return whole.build();
     }
 
     /** Returns true if the server implements the method. */
     boolean serves(EtcdMethods method) {
-        String answer = run(Step.call(method, method.request(), revision));
-        return !answer.startsWith("UNIMPLEMENTED");
+        String response = run(Step.call(method, method.request(), revision));
+        return !response.startsWith("UNIMPLEMENTED");
     }
 
     private String reopen(int number) {
@@ -125,7 +125,7 @@ final class Side implements AutoCloseable {
         String granted = text(request, client.call(EtcdMethods.LEASE_GRANT, request, Message.class));
         LeaseTimeToLiveRequest ask =
                 LeaseTimeToLiveRequest.newBuilder().setID(request.getID()).build();
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         LeaseTimeToLiveResponse left = LeaseTimeToLiveResponse.newBuilder().build();
         while (left.getTTL() >= 0 && System.nanoTime() < deadline) {
             left = client.call(EtcdMethods.LEASE_TIME_TO_LIVE, ask, LeaseTimeToLiveResponse.class);

@@ -10,10 +10,10 @@ final class TxnRequests {
     private static final int DEPTH = 3;
     private static final int TOO_MANY = 130;
 
-    private final Dice dice;
+    private final RandomValues dice;
     private final KvRequests kv;
 
-    TxnRequests(Dice dice, KvRequests kv) {
+    TxnRequests(RandomValues dice, KvRequests kv) {
         this.dice = dice;
         this.kv = kv;
     }

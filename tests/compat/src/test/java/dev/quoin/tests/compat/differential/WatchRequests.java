@@ -13,9 +13,9 @@ final class WatchRequests {
 
     private static final int APART = 2;
 
-    private final Dice dice;
+    private final RandomValues dice;
 
-    WatchRequests(Dice dice) {
+    WatchRequests(RandomValues dice) {
         this.dice = dice;
     }
 

@@ -28,8 +28,8 @@ final class WatchStream implements StreamObserver<Message>, AutoCloseable {
     /** The prefix of the result of {@link #progress} if the server reported none. */
     static final String NO_PROGRESS = "no progress ";
 
-    private static final long PATIENCE_MILLIS = 5_000;
-    private static final long ASK_AGAIN_MILLIS = 300;
+    private static final long TIMEOUT_MILLIS = 5_000;
+    private static final long RETRY_MILLIS = 300;
 
     private final StreamObserver<Message> requests;
     private final Map<Long, List<String>> log = new TreeMap<>();
@@ -67,9 +67,9 @@ final class WatchStream implements StreamObserver<Message>, AutoCloseable {
         WatchRequest request = WatchRequest.newBuilder()
                 .setProgressRequest(WatchProgressRequest.getDefaultInstance())
                 .build();
-        for (long waited = 0; waited < PATIENCE_MILLIS && end.isEmpty(); waited += ASK_AGAIN_MILLIS) {
+        for (long waited = 0; waited < TIMEOUT_MILLIS && end.isEmpty(); waited += RETRY_MILLIS) {
             requests.onNext(request);
-            if (await(() -> progress > 0, ASK_AGAIN_MILLIS)) {
+            if (await(() -> progress > 0, RETRY_MILLIS)) {
                 return "progress at " + progress;
             }
         }
@@ -154,7 +154,7 @@ final class WatchStream implements StreamObserver<Message>, AutoCloseable {
     }
 
     private boolean await(BooleanSupplier condition) {
-        return await(condition, PATIENCE_MILLIS);
+        return await(condition, TIMEOUT_MILLIS);
     }
 
     private synchronized boolean await(BooleanSupplier condition, long millis) {

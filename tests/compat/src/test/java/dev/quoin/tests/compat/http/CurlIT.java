@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * TLS.
  */
 class CurlIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String KEY = "{\"key\":\"YQ==\"}";
     private static final String ROOT = "{\"name\":\"root\",\"password\":\"secret\"}";
 
@@ -92,9 +92,9 @@ class CurlIT {
     private void watch() {
         try (BackgroundCommand watch =
                 new Command(words("/v3/watch", "-N", "-d", "{\"create_request\":" + KEY + "}")).background()) {
-            watch.output().awaitLine(line -> line.contains("\"created\":true"), PATIENCE, "the watch's beginning");
+            watch.output().awaitLine(line -> line.contains("\"created\":true"), TIMEOUT, "the watch's beginning");
             ask(200, "/v3/kv/put", "-d", "{\"key\":\"YQ==\",\"value\":\"Yg==\"}");
-            watch.output().awaitLine(line -> line.contains("\"value\":\"Yg==\""), PATIENCE, "the event");
+            watch.output().awaitLine(line -> line.contains("\"value\":\"Yg==\""), TIMEOUT, "the event");
         }
     }
 
@@ -120,7 +120,7 @@ class CurlIT {
     }
 
     private static boolean speaksHttp2() {
-        CommandResult curl = new Command(List.of("sh", "-c", "curl --version || true")).run("", PATIENCE);
+        CommandResult curl = new Command(List.of("sh", "-c", "curl --version || true")).run("", TIMEOUT);
         return curl.text().contains("HTTP2");
     }
 
@@ -128,9 +128,9 @@ class CurlIT {
     private String ask(int status, String path, String... more) {
         List<String> words = words(path, more);
         words.addAll(List.of("-w", " %{http_version} %{http_code}"));
-        String answer = new Command(words).run("", PATIENCE).expectSuccess().text();
-        assertThat(answer).as(path).endsWith(" " + version + " " + status);
-        return answer;
+        String response = new Command(words).run("", TIMEOUT).expectSuccess().text();
+        assertThat(response).as(path).endsWith(" " + version + " " + status);
+        return response;
     }
 
     private List<String> words(String path, String... more) {

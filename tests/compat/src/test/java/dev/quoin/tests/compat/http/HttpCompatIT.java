@@ -43,7 +43,7 @@ class HttpCompatIT {
         try (Node node = Servers.spec(program, ports, dataDir)
                         .environment("ETCD_ENABLE_GRPC_GATEWAY", "true")
                         .start();
-                HttpTalk talk = new HttpTalk(ports)) {
+                HttpRecorder talk = new HttpRecorder(ports)) {
             node.awaitReady();
             keys(talk);
             badRequests(talk);
@@ -55,7 +55,7 @@ class HttpCompatIT {
         }
     }
 
-    private static void keys(HttpTalk talk) {
+    private static void keys(HttpRecorder talk) {
         talk.call("kv/put", "{\"key\":\"Zm9v\",\"value\":\"YmFy\"}");
         talk.call("kv/put", "{\"key\":\"Zm9v\",\"value\":\"//79\",\"prev_kv\":true,\"lease\":0}");
         talk.call("kv/put", "{\"key\":\"Zm9v\",\"ignoreValue\":true,\"value\":null}");
@@ -85,7 +85,7 @@ class HttpCompatIT {
         talk.call("kv/compaction", "{\"revision\":\"99\"}");
     }
 
-    private static void badRequests(HttpTalk talk) {
+    private static void badRequests(HttpRecorder talk) {
         for (String json : List.of(
                 "{bad}",
                 "{\"key\":5}",
@@ -112,7 +112,7 @@ class HttpCompatIT {
         talk.ask("POST", "/v3/kv/range", "Grpc-Timeout", "5x");
     }
 
-    private static void leases(HttpTalk talk) {
+    private static void leases(HttpRecorder talk) {
         talk.call("lease/grant", "{\"TTL\":\"60\",\"ID\":\"77\"}");
         talk.call("lease/grant", "{\"TTL\":60,\"ID\":77}");
         talk.call("kv/put", "{\"key\":\"bA==\",\"lease\":\"77\"}");
@@ -125,7 +125,7 @@ class HttpCompatIT {
         talk.call("kv/lease/revoke", "{\"ID\":\"77\"}");
     }
 
-    private static void watches(HttpTalk talk) {
+    private static void watches(HttpRecorder talk) {
         talk.call("kv/put", "{\"key\":\"dw==\",\"value\":\"MQ==\"}");
         talk.call("kv/deleterange", "{\"key\":\"dw==\"}");
         talk.stream("watch", "{\"create_request\":{\"key\":\"dw==\",\"start_revision\":\"4\",\"prev_kv\":true}}", 2);
@@ -134,7 +134,7 @@ class HttpCompatIT {
         talk.stream("watch", "{\"create_request\":{}}{\"cancel_request\":{\"watch_id\":\"0\"}}", 2);
     }
 
-    private static void maintenance(HttpTalk talk) {
+    private static void maintenance(HttpRecorder talk) {
         talk.call("cluster/member/list", "{}");
         talk.call("cluster/member/remove", "{\"ID\":\"5\"}");
         talk.call("cluster/member/add", "{\"peerURLs\":[\"nonsense\"]}");
@@ -145,7 +145,7 @@ class HttpCompatIT {
         talk.call("maintenance/transfer-leadership", "{\"targetID\":\"5\"}");
     }
 
-    private static void pages(HttpTalk talk) {
+    private static void pages(HttpRecorder talk) {
         for (String page :
                 List.of("/version", "/health", "/health?serializable=true", "/livez", "/readyz", "/nope", "/")) {
             talk.ask("GET", page);

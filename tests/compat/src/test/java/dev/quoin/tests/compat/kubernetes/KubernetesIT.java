@@ -21,7 +21,7 @@ import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.harness.kubernetes.ApiserverStorage;
-import dev.quoin.tests.harness.kubernetes.Watching;
+import dev.quoin.tests.harness.kubernetes.ApiserverWatch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -154,7 +154,7 @@ class KubernetesIT {
      */
     private static void watched(ApiserverStorage storage, ApiClient client) {
         ApiserverStorage.Page list = storage.page(PODS, bytes(PODS), 0, 1);
-        try (Watching watch = new Watching(client, PODS, list.revision() + 1)) {
+        try (ApiserverWatch watch = new ApiserverWatch(client, PODS, list.revision() + 1)) {
             // Write first: a watch reports no progress until the store reaches its start revision.
             long before = created(storage.create("/registry/nodes/n0", value(0), 0));
             assertThat(watch.progress()).isEqualTo(before);
@@ -232,7 +232,7 @@ class KubernetesIT {
                 .hasMessage("OUT_OF_RANGE: etcdserver: mvcc: required revision has been compacted");
         assertThat(storage.page(PODS, bytes(PODS), compactAt, PAGE).objects()).hasSize(PAGE);
         assertThat(storage.list(PODS, PAGE)).hasSize(OBJECTS + 1);
-        try (Watching watch = new Watching(client, PODS, revisions.getFirst())) {
+        try (ApiserverWatch watch = new ApiserverWatch(client, PODS, revisions.getFirst())) {
             assertThat(watch.end().getCompactRevision()).isEqualTo(compactAt);
         }
     }

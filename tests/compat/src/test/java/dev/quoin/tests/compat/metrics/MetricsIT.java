@@ -79,7 +79,7 @@ class MetricsIT {
             "process_start_time_seconds");
 
     /** Metrics that stay at zero in a healthy cluster. */
-    private static final List<String> OF_TROUBLE = List.of(
+    private static final List<String> FAILURE_METRICS = List.of(
             "etcd_network_peer_sent_failures_total",
             "etcd_server_heartbeat_send_failures_total",
             "etcd_server_proposals_failed_total",
@@ -94,7 +94,7 @@ class MetricsIT {
     @Test
     void dashboardMetricsExistAndMatchEtcd() throws Exception {
         Scrape ours = scrape(ServerProgram.underTest(), "quoin");
-        assertThat(ours.names()).containsAll(READ_BY_DASHBOARDS).containsAll(OF_TROUBLE);
+        assertThat(ours.names()).containsAll(READ_BY_DASHBOARDS).containsAll(FAILURE_METRICS);
         assertThat(READ_BY_DASHBOARDS)
                 .allSatisfy(name -> assertThat(ours.moved(name)).as(name).isTrue());
         assertThat(ours.names()).containsAll(readByOurs());

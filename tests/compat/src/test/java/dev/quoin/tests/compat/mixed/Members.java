@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 
 /** Client-side operations on a cluster's members, which may run etcd or Quoin. */
 record Members(Map<String, Node> nodes) {
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** The polling interval. Polling without a pause would slow the members down. */
     private static final long PAUSE_NANOS = 20_000_000;
@@ -120,10 +120,10 @@ record Members(Map<String, Node> nodes) {
     }
 
     static void until(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new AssertionError("not within " + PATIENCE + ": " + what);
+                throw new AssertionError("not within " + TIMEOUT + ": " + what);
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }

@@ -1,6 +1,6 @@
 package dev.quoin.tests.compat.mixed;
 
-import static dev.quoin.tests.compat.mixed.Members.PATIENCE;
+import static dev.quoin.tests.compat.mixed.Members.TIMEOUT;
 import static dev.quoin.tests.compat.mixed.Members.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -30,7 +30,7 @@ final class MixedCluster implements AutoCloseable {
     private final ServerProgram etcd;
     private final ServerProgram newest = Peer.findNewest().orElseThrow().server();
     private final ServerProgram quoin = ServerProgram.underTest();
-    private final Map<String, Ports> places = new TreeMap<>();
+    private final Map<String, Ports> portsByName = new TreeMap<>();
     private final Map<String, Node> nodes = new TreeMap<>();
     private final Map<String, Path> data = new TreeMap<>();
     private boolean encrypted;
@@ -52,9 +52,9 @@ final class MixedCluster implements AutoCloseable {
      * Bootstraps a cluster. Names that start with q run Quoin, and names that start with n run the newest available
      * etcd.
      */
-    void found(String... names) {
+    void bootstrap(String... names) {
         for (String name : names) {
-            places.put(name, Ports.free());
+            portsByName.put(name, Ports.free());
         }
         for (String name : names) {
             data.put(name, directory());
@@ -84,11 +84,11 @@ final class MixedCluster implements AutoCloseable {
     }
 
     private NodeSpec spec(String name, ServerProgram program, String state) {
-        String cluster = places.entrySet().stream()
+        String cluster = portsByName.entrySet().stream()
                 .map(place -> place.getKey() + "=" + peerUrl(place.getValue()))
                 .collect(Collectors.joining(","));
-        String own = peerUrl(places.get(name));
-        return NodeSpec.on(places.get(name), program, data.get(name))
+        String own = peerUrl(portsByName.get(name));
+        return NodeSpec.on(portsByName.get(name), program, data.get(name))
                 .flag("--name", name)
                 .flag("--listen-peer-urls", own)
                 .flag("--initial-advertise-peer-urls", own)
@@ -106,17 +106,17 @@ final class MixedCluster implements AutoCloseable {
         List<CommandResult> added = new ArrayList<>();
         // etcd rejects membership changes until it has been connected to its peers for a few seconds.
         until(name + " is added", () -> {
-            added.add(new Command(adding).run("", PATIENCE));
+            added.add(new Command(adding).run("", TIMEOUT));
             return added.getLast().exitCode() == 0;
         });
-        places.put(name, place);
+        portsByName.put(name, place);
         data.put(name, directory());
         nodes.put(name, spec(name, program(name), "existing").launch());
         String id = added.getLast().text().replaceAll("(?s)^Member\\s+([0-9a-f]+).*", "$1");
         until(
                 name + " is promoted",
                 () -> new Command(words(asked, "member", "promote", id))
-                                .run("", PATIENCE)
+                                .run("", TIMEOUT)
                                 .exitCode()
                         == 0);
         nodes.get(name).awaitReady();
@@ -129,18 +129,18 @@ final class MixedCluster implements AutoCloseable {
         List<String> removing = words(endpoints(), "member", "remove", id);
         until(
                 name + " is removed",
-                () -> new Command(removing).run("", PATIENCE).exitCode() == 0);
+                () -> new Command(removing).run("", TIMEOUT).exitCode() == 0);
         leaving.awaitEnd();
-        places.remove(name);
+        portsByName.remove(name);
     }
 
     /** Migrates a member to the other program, following docs/migration.md. */
-    void exchange(String name, boolean toQuoin) {
-        exchange(name, toQuoin, () -> {});
+    void migrate(String name, boolean toQuoin) {
+        migrate(name, toQuoin, () -> {});
     }
 
     /** Migrates a member, and runs {@code meanwhile} before the other program starts. */
-    void exchange(String name, boolean toQuoin, Runnable meanwhile) {
+    void migrate(String name, boolean toQuoin, Runnable meanwhile) {
         nodes.get(name).terminate();
         Path from = data.get(name);
         Path to = directory();
@@ -171,12 +171,12 @@ final class MixedCluster implements AutoCloseable {
         List<String> words = new ArrayList<>();
         words.add(quoin.executable().resolveSibling("quoinutl").toString());
         words.addAll(arguments);
-        new Command(words).run("", PATIENCE).expectSuccess();
+        new Command(words).run("", TIMEOUT).expectSuccess();
     }
 
     private String endpoints() {
         return nodes.keySet().stream()
-                .map(name -> places.get(name).clientEndpoint())
+                .map(name -> portsByName.get(name).clientEndpoint())
                 .collect(Collectors.joining(","));
     }
 
@@ -190,14 +190,14 @@ final class MixedCluster implements AutoCloseable {
     /** Runs a command on all members, and returns what it has printed. */
     String quoinctl(String... arguments) {
         return new Command(words(endpoints(), arguments))
-                .run("", PATIENCE)
+                .run("", TIMEOUT)
                 .expectSuccess()
                 .text();
     }
 
     /** Starts a background command with only one member as its endpoint. */
     BackgroundCommand quoinctlAt(String name, String... arguments) {
-        return new Command(words(places.get(name).clientEndpoint(), arguments)).background();
+        return new Command(words(portsByName.get(name).clientEndpoint(), arguments)).background();
     }
 
     List<String> names() {
@@ -216,7 +216,7 @@ final class MixedCluster implements AutoCloseable {
     }
 
     private String clusterVersion(String name) {
-        URI page = URI.create(places.get(name).clientUrl() + "/version");
+        URI page = URI.create(portsByName.get(name).clientUrl() + "/version");
         try (InputStream body = page.toURL().openStream()) {
             return new String(body.readAllBytes(), UTF_8).replaceAll("(?s).*\"etcdcluster\":\"([^\"]*)\".*", "$1");
         } catch (IOException e) {

@@ -48,7 +48,7 @@ class MixedClusterIT {
     /** Follows the migration and rollback procedures in docs/migration.md. */
     @Test
     void migratesMemberByMemberAndRollsBack() {
-        cluster.found("e1", "e2", "e3");
+        cluster.bootstrap("e1", "e2", "e3");
         cluster.members().putThroughAll("before");
         assertThat(cluster.quoinctl("migrate-cluster", "--check")).contains("quoinutl import --from-etcd");
         cluster.members().lead("e3");
@@ -56,7 +56,7 @@ class MixedClusterIT {
         try (BackgroundCommand guide = cluster.quoinctlAt("e1", "migrate-cluster", "--command-timeout=30s")) {
             for (String member : List.of("e1", "e2", "e3")) {
                 awaitLine(guide, "On the machine of " + member);
-                cluster.exchange(member, true);
+                cluster.migrate(member, true);
                 cluster.members().putThroughAll("with a Quoin at " + member);
                 cluster.members().assertSameHash();
             }
@@ -71,14 +71,14 @@ class MixedClusterIT {
         Members.until(
                 "they agree on 3.7",
                 () -> cluster.members().status("e1").getStorageVersion().startsWith("3.7"));
-        cluster.exchange("e2", false, () -> cluster.members().fill(MORE_THAN_LOGS_KEEP));
+        cluster.migrate("e2", false, () -> cluster.members().fill(MORE_THAN_LOGS_KEEP));
         cluster.members().putThroughAll("with an etcd again");
         cluster.members().assertSameHash();
     }
 
     @Test
     void quoinMemberJoinsAndLeadsEtcdCluster() {
-        cluster.found("e1", "e2");
+        cluster.bootstrap("e1", "e2");
         cluster.members().putThroughAll("before");
         cluster.join("q1");
         serveEverything("q1");
@@ -93,9 +93,9 @@ class MixedClusterIT {
     void etcdMemberJoinsAndLeadsQuoinCluster() {
         cluster.encrypt();
         if (Peer.require().isOfServedVersion()) {
-            cluster.found("q1", "q2");
+            cluster.bootstrap("q1", "q2");
         } else {
-            cluster.found("q1", "q2", "e0");
+            cluster.bootstrap("q1", "q2", "e0");
         }
         cluster.members().lead("q1");
         cluster.members().putThroughAll("before");
@@ -110,7 +110,7 @@ class MixedClusterIT {
     /** A member that joins after the log was truncated receives a snapshot. */
     @Test
     void transfersSnapshotsInBothDirections() {
-        cluster.found("e1", "e2");
+        cluster.bootstrap("e1", "e2");
         cluster.members().fill(MORE_THAN_LOGS_KEEP);
         cluster.join("q1");
         assertThat(cluster.hasLogged("q1", "receiving snapshot")).isTrue();
@@ -127,7 +127,7 @@ class MixedClusterIT {
 
     @Test
     void bootstrapsMixedCluster() {
-        cluster.found("e1", "q1", "q2");
+        cluster.bootstrap("e1", "q1", "q2");
         serveEverything("e1");
         serveEverything("q1");
         // The cluster version is the lowest version among the members.
@@ -141,7 +141,7 @@ class MixedClusterIT {
     @Test
     void newerEtcdJoinsAfterOlderEtcdLeaves() {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
-        cluster.found("e1", "q1", "q2");
+        cluster.bootstrap("e1", "q1", "q2");
         cluster.members().lead("q1");
         cluster.members().putThroughAll("with an earlier one");
         cluster.remove("e1");
@@ -154,7 +154,7 @@ class MixedClusterIT {
     }
 
     private static void awaitLine(BackgroundCommand command, String beginning) {
-        command.output().awaitLine(line -> line.startsWith(beginning), Members.PATIENCE, beginning);
+        command.output().awaitLine(line -> line.startsWith(beginning), Members.TIMEOUT, beginning);
     }
 
     /** Makes the given member the leader, compacts, and tests writes and leases through every member. */

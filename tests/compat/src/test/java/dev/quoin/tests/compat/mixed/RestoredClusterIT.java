@@ -1,6 +1,6 @@
 package dev.quoin.tests.compat.mixed;
 
-import static dev.quoin.tests.compat.mixed.Members.PATIENCE;
+import static dev.quoin.tests.compat.mixed.Members.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -223,6 +223,6 @@ class RestoredClusterIT {
     private static CommandResult run(Path program, List<String> arguments) {
         List<String> words = new ArrayList<>(List.of(program.toString()));
         words.addAll(arguments);
-        return new Command(words).run("", PATIENCE);
+        return new Command(words).run("", TIMEOUT);
     }
 }

@@ -38,9 +38,9 @@ class BigMoveIT {
     private static final int MEGABYTES = Integer.getInteger("quoin.move.megabytes", 32);
     private static final int VALUE = 4096;
     private static final int IN_FLIGHT = 200;
-    private static final long MOST_GROWTH = 128;
+    private static final long MAX_GROWTH = 128;
     private static final String HEAP = "-Xms256m -Xmx256m -XX:+AlwaysPreTouch";
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
     @TempDir
     Path folder;
@@ -70,7 +70,7 @@ class BigMoveIT {
             assertThat(saving.join().exitCode()).as(saving.join().toString()).isZero();
             long grown = megabytes(node, "VmHWM:") - before;
             System.out.println("snapshot of " + MEGABYTES + " MB: memory " + before + " MB, grown by " + grown + " MB");
-            assertThat(grown).isLessThan(MOST_GROWTH);
+            assertThat(grown).isLessThan(MAX_GROWTH);
             String hashed = utl("hashkv", file.toString(), "--rev", Long.toString(revision));
             assertThat(hashed)
                     .startsWith(Integer.toUnsignedString(hash(client, revision).getHash()) + ", ");
@@ -97,7 +97,7 @@ class BigMoveIT {
                         "snapshot",
                         "save",
                         file.toString()))
-                .run("", PATIENCE);
+                .run("", TIMEOUT);
     }
 
     private void put(ApiClient client, int count, String name) {
@@ -137,7 +137,7 @@ class BigMoveIT {
                 .resolveSibling("quoinutl")
                 .toString()));
         words.addAll(List.of(arguments));
-        CommandResult result = new Command(words).with("QUOIN_JAVA_OPTS", HEAP).run("", PATIENCE);
+        CommandResult result = new Command(words).with("QUOIN_JAVA_OPTS", HEAP).run("", TIMEOUT);
         assertThat(result.exitCode()).as(words + ": " + result).isZero();
         return result.text();
     }

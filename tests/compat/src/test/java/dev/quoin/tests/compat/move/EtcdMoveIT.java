@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EtcdMoveIT {
     private static final List<String> BACKENDS =
             List.of(System.getProperty("quoin.move.backends", "rocksdb").split(","));
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int REQUESTS = Integer.getInteger("quoin.move.requests", 300);
 
     @TempDir
@@ -171,11 +171,11 @@ class EtcdMoveIT {
                 OutputStream out = Files.newOutputStream(file)) {
             new History(client, 1, !spec.program().isQuoin()).make(REQUESTS);
             List<String> observed = Observed.of(client);
-            List<SnapshotResponse> pieces = client.collect(
+            List<SnapshotResponse> chunks = client.collect(
                     EtcdMethods.MAINTENANCE_SNAPSHOT, SnapshotRequest.getDefaultInstance(), SnapshotResponse.class);
-            assertThat(pieces.getLast().getRemainingBytes()).isZero();
-            for (SnapshotResponse piece : pieces) {
-                piece.getBlob().writeTo(out);
+            assertThat(chunks.getLast().getRemainingBytes()).isZero();
+            for (SnapshotResponse chunk : chunks) {
+                chunk.getBlob().writeTo(out);
             }
             return observed;
         }
@@ -239,7 +239,7 @@ class EtcdMoveIT {
     private static CommandResult run(Path program, List<String> arguments) {
         List<String> words =
                 Stream.concat(Stream.of(program.toString()), arguments.stream()).toList();
-        CommandResult result = new Command(words).run("", PATIENCE);
+        CommandResult result = new Command(words).run("", TIMEOUT);
         assertThat(result.exitCode()).as("%s: %s", words, result).isZero();
         return result;
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and exit codes must match. Standard error is ignored.
  */
 class QuoinutlCompatIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** SNAPSHOT, TEXT and NONE are files. DIR is the tool's own data directory, and NEW is one that does not exist. */
     private static final List<String> COMMANDS = List.of(
@@ -141,6 +141,6 @@ class QuoinutlCompatIT {
     private static CommandResult execute(Path tool, List<String> words) {
         List<String> all = new ArrayList<>(List.of(tool.toString()));
         all.addAll(words);
-        return new Command(all).run("", PATIENCE);
+        return new Command(all).run("", TIMEOUT);
     }
 }

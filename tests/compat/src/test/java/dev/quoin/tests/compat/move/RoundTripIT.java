@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that members rejoin their cluster after an export to etcd's format and an import back. */
 class RoundTripIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int MEMBERS = 3;
 
     @TempDir
@@ -82,7 +82,7 @@ class RoundTripIT {
         Path tool = ServerProgram.underTest().executable().resolveSibling("quoinutl");
         List<String> words =
                 Stream.concat(Stream.of(tool.toString()), Stream.of(arguments)).toList();
-        CommandResult result = new Command(words).run("", PATIENCE);
+        CommandResult result = new Command(words).run("", TIMEOUT);
         assertThat(result.exitCode()).as("%s: %s", words, result).isZero();
     }
 
@@ -92,7 +92,7 @@ class RoundTripIT {
                 .setKey(ByteString.copyFromUtf8(key))
                 .setValue(ByteString.copyFromUtf8("value"))
                 .build();
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         try (ApiClient client = new ApiClient(ports.get(member))) {
             while (true) {
                 try {
@@ -166,7 +166,7 @@ class RoundTripIT {
                 "--initial-cluster-token=tests",
                 "--initial-advertise-peer-urls=" + peerUrl);
         try (Node node = second.start()) {
-            long end = System.nanoTime() + PATIENCE.toNanos();
+            long end = System.nanoTime() + TIMEOUT.toNanos();
             while (!clusterVersion(node.ports()).equals("3.7.0")) {
                 assertThat(System.nanoTime()).as("the version rises").isLessThan(end);
             }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the file and the cause.
  */
 class SnapshotMistakesIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int PAGES = 8 * 512;
 
     @TempDir
@@ -34,7 +34,7 @@ class SnapshotMistakesIT {
         Path executable = ServerProgram.underTest().executable().resolve(tool).normalize();
         List<String> all = new ArrayList<>(List.of(executable.toString()));
         all.addAll(words);
-        CommandResult result = new Command(all).run("", PATIENCE);
+        CommandResult result = new Command(all).run("", TIMEOUT);
         assertThat(result.errors().lines()).as("%s", all).containsExactly("Error: " + error);
         assertThat(result.exitCode()).isEqualTo(1);
     }
@@ -80,7 +80,7 @@ class SnapshotMistakesIT {
     @Test
     void helpUsesInvokedToolName() {
         Path tool = ServerProgram.underTest().executable().resolveSibling("quoinutl");
-        CommandResult help = new Command(List.of(tool.toString(), "--help")).run("", PATIENCE);
+        CommandResult help = new Command(List.of(tool.toString(), "--help")).run("", TIMEOUT);
         assertThat(help.expectSuccess().text())
                 .contains("quoinutl migrate --from-dir DIR --to-dir DIR [--to-backend NAME] [--to-consensus NAME]\n")
                 .contains("quoinutl log dump --data-dir DIR")

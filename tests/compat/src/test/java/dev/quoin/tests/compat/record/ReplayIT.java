@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * leases.
  */
 class ReplayIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir
     Path folder;
@@ -48,12 +48,12 @@ class ReplayIT {
             Path recording = record(source, List.of());
             for (Node target : List.of(quoin, etcd)) {
                 CommandResult replayed = quoinctl(target, "replay", "--speed=0", recording.toString())
-                        .run("", PATIENCE);
+                        .run("", TIMEOUT);
                 assertThat(replayed.expectSuccess().text()).contains("; 0 differences;", "hash " + hash(source));
                 assertThat(hash(target)).isEqualTo(hash(source));
             }
             CommandResult again =
-                    quoinctl(etcd, "replay", "--speed=0", recording.toString()).run("", PATIENCE);
+                    quoinctl(etcd, "replay", "--speed=0", recording.toString()).run("", TIMEOUT);
             assertThat(again.expectSuccess().text()).startsWith("hash ").contains("\n0 requests in ");
         }
     }
@@ -65,10 +65,10 @@ class ReplayIT {
             Path recording = record(source, List.of("--without-values"));
             assertThat(Files.readString(recording)).contains("\"value_size\":").doesNotContain(MixedLoad.VALUE);
             CommandResult replayed = quoinctl(target, "replay", "--speed=0", recording.toString())
-                    .run("", PATIENCE);
+                    .run("", TIMEOUT);
             assertThat(replayed.expectSuccess().text()).contains("; 0 differences;");
             CommandResult mixed = quoinctl(target, "replay", "--speed=0", "--in-flight=16", recording.toString())
-                    .run("", PATIENCE);
+                    .run("", TIMEOUT);
             assertThat(mixed.expectSuccess().text()).startsWith("0 requests in ");
         }
     }
@@ -78,9 +78,9 @@ class ReplayIT {
         words.addAll(flags);
         try (BackgroundCommand recorder =
                 quoinctl(source, words.toArray(String[]::new)).background()) {
-            recorder.output().awaitLine(line -> line.startsWith("{\"begin\""), PATIENCE, "the begin of the recording");
+            recorder.output().awaitLine(line -> line.startsWith("{\"begin\""), TIMEOUT, "the begin of the recording");
             MixedLoad.on(source);
-            recorder.output().awaitLine(line -> line.contains(MixedLoad.LAST_KEY), PATIENCE, "the last request");
+            recorder.output().awaitLine(line -> line.contains(MixedLoad.LAST_KEY), TIMEOUT, "the last request");
             return Files.write(folder.resolve("recording"), recorder.end());
         }
     }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** Runs a script against one server and records the results. */
 final class ScriptRun {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private static final Pattern NAME = Pattern.compile("\\$(\\w+)");
 
@@ -33,7 +33,7 @@ final class ScriptRun {
     static List<Observation> of(List<Step> steps, Etcdctl etcdctl) {
         ScriptRun run = new ScriptRun(etcdctl);
         try {
-            steps.forEach(run::carryOut);
+            steps.forEach(run::runStep);
         } finally {
             run.running.values().forEach(BackgroundCommand::close);
         }
@@ -41,14 +41,14 @@ final class ScriptRun {
     }
 
     /** Runs one step. If it does not complete, the failure is recorded as its result and the script continues. */
-    private void carryOut(Step step) {
+    private void runStep(Step step) {
         try {
             switch (step) {
                 case Step.Run run -> run(run);
                 case Step.RunUntil run -> runUntil(run);
                 case Step.Start start -> running.put(start.name(), etcdctl.background(filled(start.words())));
                 case Step.Type type -> command(type.name()).type(filled(type.line()));
-                case Step.Await await -> command(await.name()).output().awaitCount(await.lines(), PATIENCE);
+                case Step.Await await -> command(await.name()).output().awaitCount(await.lines(), TIMEOUT);
                 case Step.End end -> end(end);
             }
         } catch (AssertionError e) {
@@ -68,7 +68,7 @@ final class ScriptRun {
     /** Compares only the requested number of lines, because later output depends on when the command is stopped. */
     private void runUntil(Step.RunUntil step) {
         try (BackgroundCommand command = etcdctl.background(filled(step.words()))) {
-            command.output().awaitCount(step.lines(), PATIENCE);
+            command.output().awaitCount(step.lines(), TIMEOUT);
             note(step.title(), command.end().subList(0, step.lines()), List.of());
         }
     }

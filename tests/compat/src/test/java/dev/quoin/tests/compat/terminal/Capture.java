@@ -34,12 +34,12 @@ record Capture(String name) {
         if (WRITE) {
             Files.writeString(PAGE, page.substring(0, begin) + shown + page.substring(end));
         } else {
-            assertThat(withoutFigures(shown)).isEqualTo(withoutFigures(page.substring(begin, end)));
+            assertThat(maskNumbers(shown)).isEqualTo(maskNumbers(page.substring(begin, end)));
         }
     }
 
     /** Masks numbers, padding and member roles, which vary between runs. */
-    private static String withoutFigures(String text) {
+    private static String maskNumbers(String text) {
         return text.replaceAll("[0-9]+(\\.[0-9]+)*", "0")
                 .replaceAll("0 [kMG]?B", "0 B")
                 .replaceAll("leader|follower", "member")

@@ -39,7 +39,7 @@ class CapturesIT {
 
     @BeforeAll
     static void startThree() {
-        assumeTrue(AtTerminal.isPossible(), "no script(1) to make a terminal");
+        assumeTrue(TerminalSession.isPossible(), "no script(1) to make a terminal");
         ServerProgram program = ServerProgram.underTest();
         tool = program.executable().resolveSibling("quoinctl").toString();
         List<Ports> ports = Stream.generate(Ports::free).limit(3).toList();
@@ -61,14 +61,14 @@ class CapturesIT {
         MEMBERS.forEach(Node::close);
     }
 
-    private static AtTerminal quoinctl(String... words) throws IOException {
+    private static TerminalSession quoinctl(String... words) throws IOException {
         List<String> all = new ArrayList<>(List.of(tool, endpoints));
         all.addAll(List.of(words));
-        return AtTerminal.start(COLUMNS, ROWS, all);
+        return TerminalSession.start(COLUMNS, ROWS, all);
     }
 
     private static String run(String... words) throws IOException, InterruptedException {
-        try (AtTerminal terminal = quoinctl(words)) {
+        try (TerminalSession terminal = quoinctl(words)) {
             assertThat(terminal.exitCode()).as(terminal.text()).isZero();
             return terminal.text();
         }
@@ -96,7 +96,7 @@ class CapturesIT {
     void topRunsUntilUserTypesQ() throws Exception {
         AtomicBoolean writing = new AtomicBoolean(true);
         Thread writer = Thread.ofPlatform().start(() -> write(writing::get));
-        try (AtTerminal terminal = quoinctl("top", "--interval=1s", "--prefixes")) {
+        try (TerminalSession terminal = quoinctl("top", "--interval=1s", "--prefixes")) {
             String screen = terminal.await(
                     "members and changes", text -> text.contains("members 3 of 3") && text.contains("/app/"));
             new Capture("top").check("quoinctl top --prefixes", screen);
@@ -114,7 +114,7 @@ class CapturesIT {
     @Test
     void topRestoresScreenOnExit() throws Exception {
         String top = "seq 100 112; '" + tool + "' " + endpoints + " top --interval=1s; echo the end";
-        try (AtTerminal terminal = AtTerminal.start(COLUMNS, ROWS, List.of("/bin/sh", "-c", top))) {
+        try (TerminalSession terminal = TerminalSession.start(COLUMNS, ROWS, List.of("/bin/sh", "-c", top))) {
             terminal.await(
                     "the members and nothing else",
                     text -> text.startsWith("members 3 of 3") && text.lines().count() == 7);
@@ -127,7 +127,7 @@ class CapturesIT {
     @Test
     void txnAndWatchAcceptInteractiveInput() throws Exception {
         run("put", "typed", "1");
-        try (AtTerminal terminal = quoinctl("txn", "--interactive")) {
+        try (TerminalSession terminal = quoinctl("txn", "--interactive")) {
             terminal.await("a question", text -> text.contains("compares:"));
             terminal.type("value(\"typed\") = \"1\"\r\r");
             terminal.await("the next question", text -> text.contains("success requests"));
@@ -137,7 +137,7 @@ class CapturesIT {
             assertThat(terminal.exitCode()).as(terminal.text()).isZero();
             assertThat(terminal.text()).contains("SUCCESS").endsWith("OK");
         }
-        try (AtTerminal terminal = quoinctl("watch", "--interactive")) {
+        try (TerminalSession terminal = quoinctl("watch", "--interactive")) {
             terminal.type("watch typed --rev=1\r");
             terminal.await("the past", text -> text.endsWith("typed\n1\nPUT\ntyped\n2"));
             run("del", "typed");
@@ -148,7 +148,7 @@ class CapturesIT {
     /** The command must finish after one line, without waiting for the end of input. */
     @Test
     void readsPasswordFromSingleLine() throws Exception {
-        try (AtTerminal terminal = quoinctl("user", "add", "typist", "--interactive=false")) {
+        try (TerminalSession terminal = quoinctl("user", "add", "typist", "--interactive=false")) {
             terminal.type("secret\r");
             assertThat(terminal.exitCode()).as(terminal.text()).isZero();
             assertThat(terminal.text()).endsWith("User typist created");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that {@code quoinctl top} shows members that are not running. */
 class MissingMembersIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     Path folder;
@@ -25,7 +25,7 @@ class MissingMembersIT {
         List<String> all = new ArrayList<>(
                 List.of(tool.toString(), "--endpoints=" + node.ports().clientEndpoint()));
         all.addAll(List.of(words));
-        return new Command(all).run("", PATIENCE).expectSuccess().text().lines().toList();
+        return new Command(all).run("", TIMEOUT).expectSuccess().text().lines().toList();
     }
 
     @Test

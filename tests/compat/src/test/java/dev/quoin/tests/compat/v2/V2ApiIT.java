@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and etcdctl 3.3, also compares the responses and command output with that version.
  */
 class V2ApiIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String PEER = System.getenv().getOrDefault("QUOIN_PEER_V2_BIN", "");
 
     /** Method, path, and form. */
@@ -219,7 +219,7 @@ class V2ApiIT {
         Node node = NodeSpec.of(
                         new ServerProgram(ServerProgram.Kind.ETCD, Path.of(PEER, "etcd")), folder.resolve("theirs"))
                 .launch();
-        node.log().awaitLine(line -> line.contains("ready to serve client requests"), PATIENCE, "that it serves");
+        node.log().awaitLine(line -> line.contains("ready to serve client requests"), TIMEOUT, "that it serves");
         return node;
     }
 
@@ -239,6 +239,6 @@ class V2ApiIT {
                 "--endpoints=" + node.ports().clientUrl()));
         all.addAll(List.of(words));
         assertThat(Files.isExecutable(Path.of(all.getFirst()))).isTrue();
-        return new Command(all).with("ETCDCTL_API", "2").run("", PATIENCE);
+        return new Command(all).with("ETCDCTL_API", "2").run("", TIMEOUT);
     }
 }

@@ -21,21 +21,21 @@ import java.util.stream.Stream;
  * so that variables persist between steps, and exits when a command fails.
  */
 final class Machine implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final String name;
-    private final Places places;
+    private final PathMapper pathMapper;
     private final Services services;
     private final BackgroundCommand shell;
     private int typed;
 
-    Machine(String name, Places places) throws IOException {
+    Machine(String name, PathMapper pathMapper) throws IOException {
         this.name = name;
-        this.places = places;
-        this.services = new Services(places, name);
-        Path root = Files.createDirectories(places.root(name));
-        for (String folder : List.of("bin", "etc/default", "etc/quoin", "opt", "var/lib", "../backup")) {
-            Files.createDirectories(root.resolve(folder));
+        this.pathMapper = pathMapper;
+        this.services = new Services(pathMapper, name);
+        Path root = Files.createDirectories(pathMapper.root(name));
+        for (String directory : List.of("bin", "etc/default", "etc/quoin", "opt", "var/lib", "../backup")) {
+            Files.createDirectories(root.resolve(directory));
         }
         Path distribution = ServerProgram.underTest().executable().getParent().getParent();
         Files.createSymbolicLink(root.resolve("opt/quoin"), distribution);
@@ -60,7 +60,7 @@ final class Machine implements AutoCloseable {
         return Files.writeString(
                 file,
                 "{\"version\":1,\"current\":\"own\",\"contexts\":{\"own\":{\"endpoints\":[\""
-                        + places.on(name, "127.0.0.1:2379") + "\"]}}}");
+                        + pathMapper.on(name, "127.0.0.1:2379") + "\"]}}}");
     }
 
     /** Runs the commands of a step and compares their output with the page. */
@@ -81,7 +81,7 @@ final class Machine implements AutoCloseable {
         List<String> output = shell.output().soFar();
         String printed = String.join("\n", output.subList(before, output.size()));
         for (String line : step.shown()) {
-            assertThat(printed).containsPattern(pattern(places.on(name, line)));
+            assertThat(printed).containsPattern(pattern(pathMapper.on(name, line)));
         }
     }
 
@@ -92,14 +92,14 @@ final class Machine implements AutoCloseable {
     /** Sources the commands from a file, so that none of them reads later commands from stdin. */
     private void type(String commands) throws IOException {
         String end = "-- end of " + ++typed;
-        Path file = Files.writeString(places.root(name).resolve("commands-" + typed), places.on(name, commands));
+        Path file = Files.writeString(pathMapper.root(name).resolve("commands-" + typed), pathMapper.on(name, commands));
         shell.type(". '" + file + "' </dev/null");
         shell.type("echo '" + end + "'");
-        shell.output().awaitLine(end::equals, PATIENCE, "the end of these commands on " + name + ":\n" + commands);
+        shell.output().awaitLine(end::equals, TIMEOUT, "the end of these commands on " + name + ":\n" + commands);
     }
 
-    String lastWords() {
-        return services.lastWords();
+    String logTail() {
+        return services.logTail();
     }
 
     /** Stops all processes and deletes symbolic links, which JUnit would warn about during cleanup. */
@@ -107,7 +107,7 @@ final class Machine implements AutoCloseable {
     public void close() throws IOException {
         shell.close();
         services.close();
-        try (Stream<Path> files = Files.walk(places.root(name))) {
+        try (Stream<Path> files = Files.walk(pathMapper.root(name))) {
             for (Path link : files.filter(Files::isSymbolicLink).toList()) {
                 Files.delete(link);
             }

@@ -22,14 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  * cluster that {@code docs/cluster.md} bootstraps.
  */
 class ManualIT {
-    private static final String FOUNDATION = "Found a cluster";
+    private static final String BOOTSTRAP_SECTION = "Found a cluster";
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Map<String, Machine> machines = new LinkedHashMap<>();
-    private Places places;
+    private PathMapper pathMapper;
 
     @AfterEach
     void end() throws IOException {
@@ -46,14 +46,14 @@ class ManualIT {
     @ParameterizedTest
     @ValueSource(strings = {"recovery", "monitoring", "tuning", "backends", "security"})
     void pagesForThreeMembers(String name) throws IOException {
-        run(Page.of("cluster").section(FOUNDATION));
+        run(Page.of("cluster").section(BOOTSTRAP_SECTION));
         run(Page.of(name).steps());
     }
 
     /** The archives of both versions contain the current distribution. */
     @Test
     void install() throws IOException {
-        run(Page.of("cluster").section(FOUNDATION));
+        run(Page.of("cluster").section(BOOTSTRAP_SECTION));
         for (String version : List.of("0.1.0", "0.2.0")) {
             String tree = "quoin-" + version;
             List<String> pack = List.of(
@@ -84,7 +84,7 @@ class ManualIT {
     @Test
     void migration() throws IOException {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
-        for (Step step : Page.of("cluster").section(FOUNDATION)) {
+        for (Step step : Page.of("cluster").section(BOOTSTRAP_SECTION)) {
             run(List.of(step.edited(line -> line.replace("QUOIN_", "ETCD_")
                     .replace("/etc/quoin/member.env", "/etc/default/etcd")
                     .replace("/var/lib/quoin", "/var/lib/etcd")
@@ -96,13 +96,13 @@ class ManualIT {
     }
 
     private void run(List<Step> steps) throws IOException {
-        if (places == null) {
-            places = new Places(folder);
+        if (pathMapper == null) {
+            pathMapper = new PathMapper(directory);
         }
         for (Step step : steps) {
             for (String name : step.machines()) {
                 if (!machines.containsKey(name)) {
-                    machines.put(name, new Machine(name, places));
+                    machines.put(name, new Machine(name, pathMapper));
                 }
                 run(machines.get(name), step);
             }
@@ -113,7 +113,7 @@ class ManualIT {
         try {
             machine.run(step);
         } catch (AssertionError e) {
-            String logs = machines.values().stream().map(Machine::lastWords).reduce("", String::concat);
+            String logs = machines.values().stream().map(Machine::logTail).reduce("", String::concat);
             throw new AssertionError(
                     "the commands in line " + step.line() + " of the section \"" + step.section() + "\": "
                             + e.getMessage() + "\n" + logs,

@@ -12,21 +12,21 @@ import java.util.Map;
 
 /** Simulates {@code systemctl} for one machine. Each service is configured only by its environment file. */
 final class Services implements AutoCloseable {
-    private static final int LAST_WORDS = 8;
+    private static final int TAIL_LINES = 8;
 
-    private final Places places;
+    private final PathMapper pathMapper;
     private final String machine;
     private final Map<String, BackgroundCommand> running = new LinkedHashMap<>();
 
-    Services(Places places, String machine) {
-        this.places = places;
+    Services(PathMapper pathMapper, String machine) {
+        this.pathMapper = pathMapper;
         this.machine = machine;
     }
 
     void control(String action, String service) throws IOException {
-        BackgroundCommand former = running.remove(service);
-        if (former != null) {
-            former.end();
+        BackgroundCommand previous = running.remove(service);
+        if (previous != null) {
+            previous.end();
         }
         switch (action) {
             case "start", "restart" -> running.put(service, start(service));
@@ -38,12 +38,12 @@ final class Services implements AutoCloseable {
     }
 
     private BackgroundCommand start(String service) throws IOException {
-        Path root = places.root(machine);
+        Path root = pathMapper.root(machine);
         boolean etcd = service.equals("etcd");
         Path program = etcd ? Peer.require().etcd() : root.resolve("opt/quoin/bin/quoin");
         Path settings = root.resolve(etcd ? "etc/default/etcd" : "etc/quoin/member.env");
         // Map the values that came from shell variables too, so that commands and the service agree.
-        Files.writeString(settings, places.on(machine, Files.readString(settings)));
+        Files.writeString(settings, pathMapper.on(machine, Files.readString(settings)));
         Command command = new Command(List.of(program.toString()));
         for (String line : Files.readAllLines(settings)) {
             String[] variable = line.split("=", 2);
@@ -53,12 +53,12 @@ final class Services implements AutoCloseable {
     }
 
     /** Returns the tail of each service's log, for failure messages. */
-    String lastWords() {
+    String logTail() {
         StringBuilder words = new StringBuilder();
         running.forEach((name, service) -> {
             List<String> log = service.errors().soFar();
             words.append(name).append(" on ").append(machine).append(":\n  ");
-            words.append(String.join("\n  ", log.subList(Math.max(0, log.size() - LAST_WORDS), log.size())));
+            words.append(String.join("\n  ", log.subList(Math.max(0, log.size() - TAIL_LINES), log.size())));
             words.append('\n');
         });
         return words.toString();

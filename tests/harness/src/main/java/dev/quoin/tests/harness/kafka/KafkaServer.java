@@ -16,7 +16,7 @@ import java.util.List;
  * thread-safe.
  */
 public final class KafkaServer implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String CLUSTER = "MkU3OEVBNTcwNTJENDM2Qg";
 
     private final KafkaPrograms programs;
@@ -27,12 +27,12 @@ public final class KafkaServer implements AutoCloseable {
     /**
      * Creates and starts a broker.
      *
-     * @param folder an empty directory for its data
+     * @param directory an empty directory for its data
      */
-    public KafkaServer(KafkaPrograms programs, Path folder) {
+    public KafkaServer(KafkaPrograms programs, Path directory) {
         this.programs = programs;
         try {
-            configuration = Files.writeString(folder.resolve("server.properties"), """
+            configuration = Files.writeString(directory.resolve("server.properties"), """
                     process.roles=broker,controller
                     node.id=1
                     listeners=CLIENTS://%1$s,CONTROLLER://127.0.0.1:%2$d
@@ -44,12 +44,12 @@ public final class KafkaServer implements AutoCloseable {
                     log.dirs=%3$s
                     offsets.topic.replication.factor=1
                     """.formatted(
-                            endpoint(), ports.peer(), folder.resolve("data")));
+                            endpoint(), ports.peer(), directory.resolve("data")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         command("kafka.tools.StorageTool", "format", "--standalone", "-t", CLUSTER, "-c", configuration.toString())
-                .run("", PATIENCE)
+                .run("", TIMEOUT)
                 .expectSuccess();
         process = begin();
     }
@@ -83,7 +83,7 @@ public final class KafkaServer implements AutoCloseable {
     /** Kills the broker and waits for it to exit. */
     public void kill() {
         ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly);
-        process.errors().toEnd(PATIENCE);
+        process.errors().toEnd(TIMEOUT);
     }
 
     @Override

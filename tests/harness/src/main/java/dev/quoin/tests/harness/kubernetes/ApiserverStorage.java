@@ -93,13 +93,13 @@ public final class ApiserverStorage {
 
     /** Returns one page of a list at a revision, or at the latest revision if it is 0. */
     public Page page(String prefix, ByteString from, long revision, int limit) {
-        RangeResponse answer = range(
+        RangeResponse response = range(
                 from, prefix, RangeRequest.newBuilder().setRevision(revision).setLimit(limit));
         return new Page(
-                answer.getKvsList(),
-                revision == 0 ? answer.getHeader().getRevision() : revision,
-                answer.getMore(),
-                answer.getCount());
+                response.getKvsList(),
+                revision == 0 ? response.getHeader().getRevision() : revision,
+                response.getMore(),
+                response.getCount());
     }
 
     /** Lists all objects page by page, at the revision of the first page. */

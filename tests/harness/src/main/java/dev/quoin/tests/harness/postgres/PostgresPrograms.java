@@ -52,23 +52,23 @@ public record PostgresPrograms(Path bin) {
                 .map(version -> version.resolve("bin"));
     }
 
-    private static Stream<Path> children(Path folder) {
-        try (Stream<Path> children = Files.list(folder)) {
+    private static Stream<Path> children(Path directory) {
+        try (Stream<Path> children = Files.list(directory)) {
             return children.toList().stream();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static int version(Path folder) {
-        String digits = folder.getFileName().toString().replaceAll("\\D", "");
+    private static int version(Path directory) {
+        String digits = directory.getFileName().toString().replaceAll("\\D", "");
         return digits.isEmpty() ? 0 : Integer.parseInt(digits);
     }
 
     private static Optional<PostgresPrograms> complete(Path bin) {
-        Path folder = bin.toAbsolutePath();
-        return NEEDED.stream().allMatch(program -> Files.isExecutable(folder.resolve(program)))
-                ? Optional.of(new PostgresPrograms(folder))
+        Path directory = bin.toAbsolutePath();
+        return NEEDED.stream().allMatch(program -> Files.isExecutable(directory.resolve(program)))
+                ? Optional.of(new PostgresPrograms(directory))
                 : Optional.empty();
     }
 }

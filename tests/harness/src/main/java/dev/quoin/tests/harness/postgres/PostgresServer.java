@@ -18,14 +18,14 @@ public final class PostgresServer implements AutoCloseable {
     /** The user's password. */
     public static final String PASSWORD = "p'ass word";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final PostgresFolder folder;
+    private final PostgresDirectory directory;
     private final int port;
     private @Nullable BackgroundCommand process;
 
-    private PostgresServer(PostgresFolder folder, int port) {
-        this.folder = folder;
+    private PostgresServer(PostgresDirectory directory, int port) {
+        this.directory = directory;
         this.port = port;
     }
 
@@ -36,18 +36,18 @@ public final class PostgresServer implements AutoCloseable {
      */
     public static PostgresServer primary(PostgresPrograms programs, Map<String, String> settings) {
         PostgresServer server =
-                new PostgresServer(new PostgresFolder(programs), Ports.free().client());
-        return server.orNothing(() -> {
-            server.folder.initialise(USER, PASSWORD);
+                new PostgresServer(new PostgresDirectory(programs), Ports.free().client());
+        return server.closeOnFailure(() -> {
+            server.directory.initialise(USER, PASSWORD);
             server.configure(settings);
             server.start();
         });
     }
 
     /** Runs the setup, and closes this server if the setup fails. */
-    private PostgresServer orNothing(Runnable beginning) {
+    private PostgresServer closeOnFailure(Runnable setup) {
         try {
-            beginning.run();
+            setup.run();
             return this;
         } catch (RuntimeException | Error e) {
             close();
@@ -62,14 +62,14 @@ public final class PostgresServer implements AutoCloseable {
      */
     public PostgresServer standby(String name) {
         PostgresServer standby = new PostgresServer(
-                new PostgresFolder(folder.programs()), Ports.free().client());
-        return standby.orNothing(() -> standby.follow(this, name));
+                new PostgresDirectory(directory.programs()), Ports.free().client());
+        return standby.closeOnFailure(() -> standby.follow(this, name));
     }
 
     /** Discards this server's data and starts it as a standby of another server. This server must be stopped. */
     public void follow(PostgresServer primary, String name) {
         // Copy under another name, or the primary would count the backup connection as its synchronous standby.
-        folder.copy(primary.connection("copy"));
+        directory.copy(primary.connection("copy"));
         configure(Map.of("primary_conninfo", primary.connection(name)));
         start();
     }
@@ -80,28 +80,28 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     private void configure(Map<String, String> settings) {
-        folder.configure(Map.of(
+        directory.configure(Map.of(
                 "listen_addresses", "127.0.0.1",
                 "port", String.valueOf(port),
                 "unix_socket_directories", "",
                 "shared_buffers", "32MB",
                 "max_connections", "60"));
-        folder.configure(settings);
+        directory.configure(settings);
     }
 
     /** Changes a setting that needs no restart. */
     public void set(String name, String value) {
-        folder.configure(Map.of(name, value));
-        folder.control("reload");
+        directory.configure(Map.of(name, value));
+        directory.control("reload");
     }
 
     /** Starts the server and waits until it accepts connections. */
     public void start() {
-        BackgroundCommand started = folder.server();
+        BackgroundCommand started = directory.server();
         process = started;
         started.errors()
                 .awaitLine(
-                        line -> line.contains("ready to accept"), PATIENCE, "PostgreSQL's ready message");
+                        line -> line.contains("ready to accept"), TIMEOUT, "PostgreSQL's ready message");
     }
 
     /** Kills the server. Unsynced writes survive, because the operating system keeps running. */
@@ -114,14 +114,14 @@ public final class PostgresServer implements AutoCloseable {
                 server.destroyForcibly();
                 children.forEach(ProcessHandle::destroyForcibly);
             });
-            running.errors().toEnd(PATIENCE);
+            running.errors().toEnd(TIMEOUT);
             process = null;
         }
     }
 
     /** Promotes this standby to primary. */
     public void promote() {
-        folder.control("promote");
+        directory.control("promote");
     }
 
     /** Returns the server's host and port. */
@@ -132,6 +132,6 @@ public final class PostgresServer implements AutoCloseable {
     @Override
     public void close() {
         kill();
-        folder.delete();
+        directory.delete();
     }
 }

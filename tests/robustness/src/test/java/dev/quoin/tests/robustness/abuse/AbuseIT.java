@@ -43,14 +43,14 @@ class AbuseIT {
     private static final double BAR = Double.parseDouble(System.getProperty("quoin.abuse.bar", "0"));
     private static final String ONLY = System.getProperty("quoin.abuse.only", "");
     private static final long RESIDENT_MIB = Long.getLong("quoin.abuse.resident", 1024);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration RECOVERY = Duration.ofSeconds(10);
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration WARM_UP = Duration.ofSeconds(30);
     private static final int ROUNDS = 3;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Ports clear = Ports.free();
     private final Ports secure = Ports.free();
@@ -59,7 +59,7 @@ class AbuseIT {
 
     @BeforeEach
     void certificate() throws IOException {
-        authority.certificate("member").hosts("127.0.0.1").issue().write(folder, "member");
+        authority.certificate("member").hosts("127.0.0.1").issue().write(directory, "member");
     }
 
     @Test
@@ -70,7 +70,7 @@ class AbuseIT {
                 new Target(clear.peer(), false, true),
                 new Target(secure.peer(), true, true));
         try (Node node = spec().start();
-                Neighbours neighbours = new Neighbours(clients())) {
+                NormalClients neighbours = new NormalClients(clients())) {
             neighbours.p99Millis(SECOND);
             // This also warms up the JIT before attacks are measured separately.
             attack(node, neighbours, List.of(Attack.values()), targets);
@@ -90,10 +90,10 @@ class AbuseIT {
     }
 
     private NodeSpec spec() {
-        String certificate = folder.resolve("member.crt").toString();
-        String key = folder.resolve("member.key").toString();
+        String certificate = directory.resolve("member.crt").toString();
+        String key = directory.resolve("member.key").toString();
         String clients = clear.clientUrl() + ",https://" + secure.clientEndpoint();
-        return NodeSpec.on(clear, ServerProgram.underTest(), folder.resolve("data"))
+        return NodeSpec.on(clear, ServerProgram.underTest(), directory.resolve("data"))
                 .flag("--listen-client-urls", clients)
                 .flag("--advertise-client-urls", clients)
                 .flag("--listen-peer-urls", clear.peerUrl() + ",https://127.0.0.1:" + secure.peer())
@@ -109,13 +109,13 @@ class AbuseIT {
                 .build();
         List<ApiClient> clients = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
-            clients.add(new ApiClient(clear, PATIENCE));
-            clients.add(new ApiClient(secure, PATIENCE, tls));
+            clients.add(new ApiClient(clear, TIMEOUT));
+            clients.add(new ApiClient(secure, TIMEOUT, tls));
         }
         return clients;
     }
 
-    private void oneByOne(Node node, Neighbours neighbours, Attack attack, Target target) throws IOException {
+    private void oneByOne(Node node, NormalClients neighbours, Attack attack, Target target) throws IOException {
         List<Double> ratios = new ArrayList<>();
         do {
             ratios.add(attack(node, neighbours, List.of(attack), List.of(target)));
@@ -127,10 +127,10 @@ class AbuseIT {
     }
 
     /** Runs the attacks and returns the ratio of p99 latency during them to p99 latency before them. */
-    private double attack(Node node, Neighbours neighbours, List<Attack> attacks, List<Target> targets)
+    private double attack(Node node, NormalClients neighbours, List<Attack> attacks, List<Target> targets)
             throws IOException {
         ProcessMemory memory = new ProcessMemory(node);
-        memory.forgetPeak();
+        memory.resetPeak();
         Duration time = attacks.size() > 1 ? Duration.ofSeconds(5) : EACH;
         double before = neighbours.p99Millis(attacks.size() > 1 ? SECOND : EACH);
         double during;
@@ -139,12 +139,12 @@ class AbuseIT {
         String ended;
         try (BackgroundCommand attacker = new Command(Attacker.command(attacks, targets)).background()) {
             begun = attacker.output()
-                    .awaitLine(line -> line.startsWith("begun"), PATIENCE, "the beginning of the attack");
+                    .awaitLine(line -> line.startsWith("begun"), TIMEOUT, "the beginning of the attack");
             Duration used = processorTime(node);
             during = neighbours.p99Millis(time);
             percent = 100 * processorTime(node).minus(used).toMillis() / time.toMillis();
             attacker.type("enough");
-            ended = attacker.output().awaitLine(line -> line.startsWith("ended"), PATIENCE, "the end of the attack");
+            ended = attacker.output().awaitLine(line -> line.startsWith("ended"), TIMEOUT, "the end of the attack");
         }
         long over = System.nanoTime();
         double after = neighbours.p99Millis(SECOND);
@@ -168,7 +168,7 @@ class AbuseIT {
         if (attacks.size() == 1) {
             slowed.assertThat(after).as("ms after " + what).isLessThanOrEqualTo(before * BAR);
         }
-        try (ApiClient newcomer = new ApiClient(clear, PATIENCE)) {
+        try (ApiClient newcomer = new ApiClient(clear, TIMEOUT)) {
             newcomer.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance(), StatusResponse.class);
         }
         return during / before;

@@ -50,9 +50,9 @@ enum Attack {
         @Override
         void once(Target target) throws IOException {
             try (SSLSocket socket = (SSLSocket)
-                    Target.ANYBODY.getSocketFactory().createSocket(target.plain(), "127.0.0.1", target.port(), true)) {
+                    Target.TRUST_ALL.getSocketFactory().createSocket(target.plain(), "127.0.0.1", target.port(), true)) {
                 socket.setEnabledProtocols(new String[] {"TLSv1.2"});
-                socket.setSoTimeout(PATIENCE_MILLIS);
+                socket.setSoTimeout(TIMEOUT_MILLIS);
                 while (true) {
                     socket.startHandshake();
                 }
@@ -149,7 +149,7 @@ enum Attack {
         }
     };
 
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
     private static final String HEAD = "POST /v3/kv/put HTTP/1.1\r\nHost: x\r\n";
     private static final byte[] HELLO = hello();
 
@@ -195,11 +195,11 @@ enum Attack {
     }
 
     /** Sends a chunked body without finishing it, and waits for the server to respond or close. */
-    private static void post(Target target, String begin, String piece, int pieces) throws IOException {
+    private static void post(Target target, String begin, String part, int parts) throws IOException {
         try (Socket socket = target.open("http/1.1")) {
             write(socket, HEAD + "Transfer-Encoding: chunked\r\n\r\n" + chunk(begin));
-            byte[] chunk = chunk(piece).getBytes(StandardCharsets.US_ASCII);
-            for (int i = 0; i < pieces; i++) {
+            byte[] chunk = chunk(part).getBytes(StandardCharsets.US_ASCII);
+            for (int i = 0; i < parts; i++) {
                 socket.getOutputStream().write(chunk);
             }
             socket.getInputStream().read();
@@ -242,7 +242,7 @@ enum Attack {
 
     private static byte[] hello() {
         try {
-            SSLEngine engine = Target.ANYBODY.createSSLEngine("127.0.0.1", 1);
+            SSLEngine engine = Target.TRUST_ALL.createSSLEngine("127.0.0.1", 1);
             engine.setUseClientMode(true);
             ByteBuffer out = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
             engine.wrap(ByteBuffer.allocate(0), out);

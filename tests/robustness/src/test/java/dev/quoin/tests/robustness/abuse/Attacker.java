@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** A separate process that runs attacks until it receives input, and then prints how many connections were closed. */
 final class Attacker {
-    private static final long PATIENCE_NANOS = 10_000_000_000L;
+    private static final long TIMEOUT_NANOS = 10_000_000_000L;
     private static final long PAUSE_NANOS = 10_000_000;
 
     /** The CPU reserved for the attacker, in {@code taskset} notation. */
@@ -51,7 +51,7 @@ final class Attacker {
                 Thread.ofVirtual().start(() -> attack.repeat(target, ended::increment));
             }
         }
-        long until = System.nanoTime() + PATIENCE_NANOS;
+        long until = System.nanoTime() + TIMEOUT_NANOS;
         while (Target.OPENED.sum() < wanted && System.nanoTime() < until) {
             LockSupport.parkNanos(PAUSE_NANOS);
         }

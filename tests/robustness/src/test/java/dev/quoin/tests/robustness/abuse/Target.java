@@ -21,9 +21,9 @@ record Target(int port, boolean tls, boolean peer) {
     /** The number of connections that this process has established. */
     static final LongAdder OPENED = new LongAdder();
 
-    static final SSLContext ANYBODY = trustful();
+    static final SSLContext TRUST_ALL = trustAll();
 
-    private static SSLContext trustful() {
+    private static SSLContext trustAll() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
@@ -60,7 +60,7 @@ record Target(int port, boolean tls, boolean peer) {
         if (!tls) {
             return socket;
         }
-        SSLSocket secure = (SSLSocket) ANYBODY.getSocketFactory().createSocket(socket, "127.0.0.1", port, true);
+        SSLSocket secure = (SSLSocket) TRUST_ALL.getSocketFactory().createSocket(socket, "127.0.0.1", port, true);
         SSLParameters parameters = secure.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {protocol});
         secure.setSSLParameters(parameters);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * space is available again.
  */
 class FullAuditDiskIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int DISK_MEGABYTES = 2;
     private static final int AT_ONCE = 250;
     /** Enough rounds to write twice as much as the free space. */
@@ -43,16 +43,16 @@ class FullAuditDiskIT {
     private static final Pattern METRIC = Pattern.compile("(?m)^quoin_audit_dropped_total (\\S+)$");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void fullAuditVolumeDoesNotBlockRequests() throws Exception {
-        Optional<SmallDisk> mounted = SmallDisk.mount(folder.resolve("disk"), DISK_MEGABYTES);
+        Optional<SmallDisk> mounted = SmallDisk.mount(directory.resolve("disk"), DISK_MEGABYTES);
         Assumptions.assumeTrue(mounted.isPresent(), SmallDisk.NOT_ALLOWED);
         try (SmallDisk disk = mounted.get()) {
             disk.take(DISK_MEGABYTES / 2);
-            Path log = disk.folder().resolve("audit.log");
-            NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"))
+            Path log = disk.directory().resolve("audit.log");
+            NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"))
                     .flag("--audit-log", log.toString());
             long dropped;
             try (Node node = spec.start();
@@ -60,9 +60,9 @@ class FullAuditDiskIT {
                 for (int i = 0; i < ROUNDS; i++) {
                     putAll(client, "key/" + i + "/", AT_ONCE);
                 }
-                node.log().awaitLine(line -> line.contains("cannot write the audit log"), PATIENCE, "a warning");
+                node.log().awaitLine(line -> line.contains("cannot write the audit log"), TIMEOUT, "a warning");
                 disk.free();
-                node.log().awaitLine(line -> line.contains("resumed writing the audit log"), PATIENCE, "its end");
+                node.log().awaitLine(line -> line.contains("resumed writing the audit log"), TIMEOUT, "its end");
                 dropped = dropped(node);
                 putAll(client, "after/", 1);
                 node.terminate();

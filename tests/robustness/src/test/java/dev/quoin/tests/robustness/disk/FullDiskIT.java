@@ -32,13 +32,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * fills the volume twice for each backend and layout.
  */
 class FullDiskIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int MEGABYTES = Integer.getInteger("quoin.full.megabytes", 300);
     private static final int ROUNDS = Integer.getInteger("quoin.full.rounds", 1);
     private static final int VALUE_BYTES = Integer.getInteger("quoin.full.value", 16 << 10);
     private static final List<String> BACKENDS =
             List.of(System.getProperty("quoin.full.backends", "rocksdb").split(","));
-    private static final List<String> PLACES =
+    private static final List<String> LAYOUTS =
             List.of(System.getProperty("quoin.full.places", "both").split(","));
     private static final int DELETED = 50;
 
@@ -46,12 +46,12 @@ class FullDiskIT {
     private static final int PUTS = MEGABYTES * (1 << 20) / VALUE_BYTES * 2;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final Ledger ledger = new Ledger(VALUE_BYTES);
 
     static Stream<String> cases() {
-        return BACKENDS.stream().flatMap(backend -> PLACES.stream().map(place -> backend + " " + place));
+        return BACKENDS.stream().flatMap(backend -> LAYOUTS.stream().map(layout -> backend + " " + layout));
     }
 
     /**
@@ -60,21 +60,21 @@ class FullDiskIT {
      */
     @ParameterizedTest
     @MethodSource("cases")
-    void recoversFromFullVolume(String backendAndPlace) {
-        Optional<SmallDisk> mounted = SmallDisk.mount(folder.resolve("disk"), MEGABYTES);
+    void recoversFromFullVolume(String backendAndLayout) {
+        Optional<SmallDisk> mounted = SmallDisk.mount(directory.resolve("disk"), MEGABYTES);
         Assumptions.assumeTrue(mounted.isPresent(), SmallDisk.NOT_ALLOWED);
         try (SmallDisk disk = mounted.get()) {
-            NodeSpec spec = spec(disk.folder(), backendAndPlace.split(" "));
+            NodeSpec spec = spec(disk.directory(), backendAndLayout.split(" "));
             for (int round = 0; round < ROUNDS; round++) {
-                if (backendAndPlace.endsWith("log")) {
+                if (backendAndLayout.endsWith("log")) {
                     fillLog(spec);
                 } else {
                     fillByPuts(spec);
                 }
                 disk.takeAll();
-                livesOnWithoutAByte(spec);
+                assertRunsOnFullVolume(spec);
                 disk.free();
-                emptyUntilItTakesMore(spec);
+                deleteUntilWritable(spec);
             }
         }
     }
@@ -82,25 +82,25 @@ class FullDiskIT {
     /** Reaching the backend's size limit must behave like a full volume. */
     @Test
     void recoversFromBackendSizeLimit() {
-        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"))
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"))
                 .flag("--backend", "lmdb")
                 .flag("--lmdb-max-size", "32MiB");
         fillByPuts(spec);
-        emptyUntilItTakesMore(spec);
+        deleteUntilWritable(spec);
         fillByPuts(spec);
-        emptyUntilItTakesMore(spec.flag("--lmdb-max-size", "1GiB"));
+        deleteUntilWritable(spec.flag("--lmdb-max-size", "1GiB"));
     }
 
-    private NodeSpec spec(Path small, String... backendAndPlace) {
-        String place = backendAndPlace[1];
-        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), (place.equals("log") ? folder : small).resolve("data"))
-                .flag("--backend", backendAndPlace[0]);
-        if (place.equals("log") || place.equals("store")) {
+    private NodeSpec spec(Path small, String... backendAndLayout) {
+        String layout = backendAndLayout[1];
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), (layout.equals("log") ? directory : small).resolve("data"))
+                .flag("--backend", backendAndLayout[0]);
+        if (layout.equals("log") || layout.equals("store")) {
             spec.flag(
                     "--wal-dir",
-                    (place.equals("log") ? small : folder).resolve("log").toString());
+                    (layout.equals("log") ? small : directory).resolve("log").toString());
         }
-        if (place.equals("sealed")) {
+        if (layout.equals("sealed")) {
             spec.flag("--encryption-key-file", keys().toString());
         }
         return spec;
@@ -108,7 +108,7 @@ class FullDiskIT {
 
     private Path keys() {
         try {
-            return Files.writeString(folder.resolve("keys"), "k1 " + "A".repeat(43) + "=\n");
+            return Files.writeString(directory.resolve("keys"), "k1 " + "A".repeat(43) + "=\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -119,7 +119,7 @@ class FullDiskIT {
                 ApiClient client = node.client()) {
             Throwable refusal = ledger.putUntilRefused(client, PUTS);
             assertThat(refusal).hasMessageContaining("etcdserver: mvcc: database space exceeded");
-            node.log().awaitLine(line -> line.contains("raising the NOSPACE alarm"), PATIENCE, "the reason");
+            node.log().awaitLine(line -> line.contains("raising the NOSPACE alarm"), TIMEOUT, "the reason");
             ledger.check(client);
             System.out.println("full with " + ledger.size() + " keys of " + VALUE_BYTES + " bytes");
             terminate(node);
@@ -138,7 +138,7 @@ class FullDiskIT {
         }
     }
 
-    private void livesOnWithoutAByte(NodeSpec spec) {
+    private void assertRunsOnFullVolume(NodeSpec spec) {
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
             ledger.check(client);
@@ -153,14 +153,14 @@ class FullDiskIT {
         }
     }
 
-    private void emptyUntilItTakesMore(NodeSpec spec) {
+    private void deleteUntilWritable(NodeSpec spec) {
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
             ledger.empty(client);
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
+            long deadline = System.nanoTime() + TIMEOUT.toNanos();
             while (alarms(client) > 0) {
                 assertThat(System.nanoTime())
-                        .as("the NOSPACE alarm is still active\n" + node.lastWords())
+                        .as("the NOSPACE alarm is still active\n" + node.logTail())
                         .isLessThan(deadline);
             }
             assertThat(ledger.put(client, DELETED)).isNull();
@@ -170,8 +170,8 @@ class FullDiskIT {
     }
 
     private static void terminate(Node node) {
-        assertThat(node.isAlive()).as(node.lastWords()).isTrue();
-        assertThat(node.terminate()).as(node.lastWords()).isIn(0, 143);
+        assertThat(node.isAlive()).as(node.logTail()).isTrue();
+        assertThat(node.terminate()).as(node.logTail()).isIn(0, 143);
     }
 
     private static int alarms(ApiClient client) {

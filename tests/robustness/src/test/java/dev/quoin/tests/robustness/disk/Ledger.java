@@ -39,10 +39,10 @@ final class Ledger {
     }
 
     /** Puts keys until a put fails, and returns its error. */
-    Throwable putUntilRefused(ApiClient client, int most) {
-        Throwable refusal = put(client, most);
+    Throwable putUntilRefused(ApiClient client, int max) {
+        Throwable refusal = put(client, max);
         if (refusal == null) {
-            throw new AssertionError(most + " puts succeeded, but one should have failed");
+            throw new AssertionError(max + " puts succeeded, but one should have failed");
         }
         return refusal;
     }
@@ -60,7 +60,7 @@ final class Ledger {
                     .setKey(key(number))
                     .setValue(value(number))
                     .build();
-            client.callAsync(EtcdMethods.KV_PUT, put).whenComplete((answer, error) -> {
+            client.callAsync(EtcdMethods.KV_PUT, put).whenComplete((response, error) -> {
                 if (error == null) {
                     present.add(number);
                     open.remove(number);

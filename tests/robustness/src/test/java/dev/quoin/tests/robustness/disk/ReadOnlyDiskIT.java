@@ -21,22 +21,22 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that a node on a read-only volume fails to start with a one-line error that names the path, and keeps its data.
  */
 class ReadOnlyDiskIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int DISK_MEGABYTES = 64;
     private static final int PUTS = 100;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final History history = new History();
 
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
     void doesNotStart(String backend) {
-        Optional<SmallDisk> mounted = SmallDisk.mount(folder.resolve("disk"), DISK_MEGABYTES);
+        Optional<SmallDisk> mounted = SmallDisk.mount(directory.resolve("disk"), DISK_MEGABYTES);
         Assumptions.assumeTrue(mounted.isPresent(), SmallDisk.NOT_ALLOWED);
         try (SmallDisk disk = mounted.get()) {
-            Path data = disk.folder().resolve("data");
+            Path data = disk.directory().resolve("data");
             NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), data).flag("--backend", backend);
             disk.makeReadOnly();
             refuses(spec, data);
@@ -57,7 +57,7 @@ class ReadOnlyDiskIT {
     }
 
     private static void refuses(NodeSpec spec, Path data) {
-        CommandResult result = spec.command().run("", PATIENCE);
+        CommandResult result = spec.command().run("", TIMEOUT);
         assertThat(result.exitCode()).isEqualTo(1);
         List<String> told = result.errors()
                 .lines()

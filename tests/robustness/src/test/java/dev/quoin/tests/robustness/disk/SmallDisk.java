@@ -16,21 +16,21 @@ import java.util.Optional;
 final class SmallDisk implements AutoCloseable {
     static final String NOT_ALLOWED = "this user may not mount a file system";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final Path folder;
+    private final Path directory;
 
-    private SmallDisk(Path folder) {
-        this.folder = folder;
+    private SmallDisk(Path directory) {
+        this.directory = directory;
     }
 
     /** Mounts a new file system, or returns empty if this user cannot mount one. */
-    static Optional<SmallDisk> mount(Path folder, int megabytes) {
+    static Optional<SmallDisk> mount(Path directory, int megabytes) {
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             CommandResult result =
-                    run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", folder.toString());
-            return result.exitCode() == 0 ? Optional.of(new SmallDisk(folder)) : Optional.empty();
+                    run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", directory.toString());
+            return result.exitCode() == 0 ? Optional.of(new SmallDisk(directory)) : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (UncheckedIOException e) {
@@ -39,8 +39,8 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
-    Path folder() {
-        return folder;
+    Path directory() {
+        return directory;
     }
 
     /** Uses up the given space with a filler file. */
@@ -57,7 +57,7 @@ final class SmallDisk implements AutoCloseable {
         byte[] block = new byte[4096];
         try (OutputStream file =
                 Files.newOutputStream(filler(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            while (Files.getFileStore(folder).getUsableSpace() > 0) {
+            while (Files.getFileStore(directory).getUsableSpace() > 0) {
                 file.write(block);
             }
         } catch (IOException e) {
@@ -75,23 +75,23 @@ final class SmallDisk implements AutoCloseable {
     }
 
     void makeReadOnly() {
-        run("mount", "-o", "remount,ro", folder.toString()).expectSuccess();
+        run("mount", "-o", "remount,ro", directory.toString()).expectSuccess();
     }
 
     void makeWritable() {
-        run("mount", "-o", "remount,rw", folder.toString()).expectSuccess();
+        run("mount", "-o", "remount,rw", directory.toString()).expectSuccess();
     }
 
     private Path filler() {
-        return folder.resolve("somebody-elses");
+        return directory.resolve("somebody-elses");
     }
 
     private static CommandResult run(String... words) {
-        return new Command(List.of(words)).run("", PATIENCE);
+        return new Command(List.of(words)).run("", TIMEOUT);
     }
 
     @Override
     public void close() {
-        run("umount", folder.toString()).expectSuccess();
+        run("umount", directory.toString()).expectSuccess();
     }
 }

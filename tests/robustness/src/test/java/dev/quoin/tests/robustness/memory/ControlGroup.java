@@ -15,26 +15,26 @@ final class ControlGroup implements AutoCloseable {
     private static final Path ROOT = Path.of("/sys/fs/cgroup");
     private static final long TICK_NANOS = 20_000_000;
 
-    private final Path folder;
-    private final boolean second;
+    private final Path directory;
+    private final boolean v2;
 
-    private ControlGroup(Path folder, boolean second) {
-        this.folder = folder;
-        this.second = second;
+    private ControlGroup(Path directory, boolean v2) {
+        this.directory = directory;
+        this.v2 = v2;
     }
 
     /** Creates a cgroup, or returns empty if this user cannot create one. */
     static Optional<ControlGroup> create(int megabytes) {
         String name = "quoin-test-" + ProcessHandle.current().pid() + "-" + System.nanoTime();
-        boolean second = Files.exists(ROOT.resolve("cgroup.controllers"));
-        ControlGroup group = new ControlGroup((second ? ROOT : ROOT.resolve("memory")).resolve(name), second);
+        boolean v2 = Files.exists(ROOT.resolve("cgroup.controllers"));
+        ControlGroup group = new ControlGroup((v2 ? ROOT : ROOT.resolve("memory")).resolve(name), v2);
         try {
-            if (second) {
+            if (v2) {
                 Files.writeString(ROOT.resolve("cgroup.subtree_control"), "+memory");
             }
-            Files.createDirectory(group.folder);
+            Files.createDirectory(group.directory);
             Files.writeString(
-                    group.folder.resolve(second ? "memory.max" : "memory.limit_in_bytes"),
+                    group.directory.resolve(v2 ? "memory.max" : "memory.limit_in_bytes"),
                     Long.toString((long) megabytes << 20));
             return Optional.of(group);
         } catch (IOException e) {
@@ -43,14 +43,14 @@ final class ControlGroup implements AutoCloseable {
     }
 
     /** Writes a wrapper script that runs a program in this cgroup. */
-    Path launcher(Path folder, Path program) {
+    Path launcher(Path directory, Path program) {
         try {
-            Path launcher = folder.resolve("in-group");
+            Path launcher = directory.resolve("in-group");
             Files.writeString(launcher, """
                     #!/bin/sh
                     echo $$ >'%s/cgroup.procs' || exit 99
                     exec '%s' "$@"
-                    """.formatted(this.folder, program));
+                    """.formatted(this.directory, program));
             return Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwxr-xr-x"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -59,17 +59,17 @@ final class ControlGroup implements AutoCloseable {
 
     /** Returns the number of OOM kills in this cgroup. */
     long killed() {
-        return number(second ? "memory.events" : "memory.oom_control", "oom_kill ");
+        return number(v2 ? "memory.events" : "memory.oom_control", "oom_kill ");
     }
 
     /** Returns the anonymous memory of this cgroup in MiB. */
     long anonymousMib() {
-        return number("memory.stat", second ? "anon " : "rss ") >> 20;
+        return number("memory.stat", v2 ? "anon " : "rss ") >> 20;
     }
 
     private long number(String file, String line) {
         try {
-            return Files.readAllLines(folder.resolve(file)).stream()
+            return Files.readAllLines(directory.resolve(file)).stream()
                     .filter(text -> text.startsWith(line))
                     .mapToLong(text -> Long.parseLong(text.substring(line.length())))
                     .findFirst()
@@ -82,7 +82,7 @@ final class ControlGroup implements AutoCloseable {
     @Override
     public void close() {
         // The kernel removes a process from the cgroup some time after it exits.
-        while (!folder.toFile().delete() && Files.exists(folder)) {
+        while (!directory.toFile().delete() && Files.exists(directory)) {
             LockSupport.parkNanos(TICK_NANOS);
         }
     }

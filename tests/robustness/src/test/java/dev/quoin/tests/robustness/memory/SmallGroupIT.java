@@ -32,7 +32,7 @@ class SmallGroupIT {
     private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("quoin.memory.seconds", 10));
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void refusesInsteadOfBeingKilled() throws InterruptedException {
@@ -40,24 +40,24 @@ class SmallGroupIT {
         assumeTrue(made.isPresent(), ControlGroup.NOT_ALLOWED);
         ServerProgram program = ServerProgram.underTest();
         try (ControlGroup group = made.get()) {
-            Path launcher = group.launcher(folder, program.executable());
-            NodeSpec spec = NodeSpec.of(new ServerProgram(program.kind(), launcher), folder.resolve("data"));
+            Path launcher = group.launcher(directory, program.executable());
+            NodeSpec spec = NodeSpec.of(new ServerProgram(program.kind(), launcher), directory.resolve("data"));
             try (Node node = spec.start();
                     ApiClient client = node.client()) {
                 BigStore.fill(client, KEYS);
-                EverythingAtOnce load = new EverythingAtOnce(node.ports());
+                MixedWorkload load = new MixedWorkload(node.ports());
                 load.run(TIME);
                 assertThat(group.killed())
                         .as("processes that the kernel killed")
                         .isZero();
                 assertThat(node.isAlive())
-                        .as("the node is alive:\n" + node.lastWords())
+                        .as("the node is alive:\n" + node.logTail())
                         .isTrue();
                 System.out.printf(
                         "%s in %d MB for %s: %s; %d MiB at the end%n",
                         program, GROUP_MB, TIME, load.report(), group.anonymousMib());
                 assertThat(load.errors())
-                        .as("errors other than RESOURCE_EXHAUSTED:\n" + node.lastWords())
+                        .as("errors other than RESOURCE_EXHAUSTED:\n" + node.logTail())
                         .isEmpty();
                 assertThat(load.listed()).as("lists of everything").isPositive();
                 assertThat(count(client)).isEqualTo(KEYS);

@@ -30,11 +30,11 @@ class WholeListIT {
     private static final String ANSWERS = System.getProperty("quoin.whole.answers", "4MiB");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void listLargerThanResponseBudgetArrivesComplete() throws InterruptedException {
-        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"))
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"))
                 .withBothCompilers()
                 .flag("--quota-backend-bytes", Long.toString(8L << 30))
                 .environment("QUOIN_GRPC_MAX_LARGE_RESPONSES", ANSWERS);
@@ -44,7 +44,7 @@ class WholeListIT {
             BigStore.fill(client, KEYS);
             LockSupport.parkNanos(REST.toNanos());
             long filled = memory.residentMib();
-            memory.forgetPeak();
+            memory.resetPeak();
             RangeRequest everything = RangeRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8("big/"))
                     .setRangeEnd(ByteString.copyFromUtf8("big0"))

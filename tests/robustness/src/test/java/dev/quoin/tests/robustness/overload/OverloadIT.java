@@ -38,47 +38,47 @@ class OverloadIT {
     private static final int CLIENTS = 1000;
     private static final int TIMES = 4;
     /** With one request in flight per client, the node reaches peak throughput with little queueing. */
-    private static final int POLITE = 1;
+    private static final int NORMAL_IN_FLIGHT = 1;
 
-    private static final int IMPATIENT = 64;
+    private static final int OVERLOAD_IN_FLIGHT = 64;
     private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("quoin.overload.seconds", 6));
     private static final double BAR = Double.parseDouble(System.getProperty("quoin.overload.bar", "0"));
     private static final long RESIDENT_MIB = Long.getLong("quoin.overload.resident", 1024);
 
     /** A request rate far above the node's capacity, so that only the in-flight limit restricts the clients. */
-    private static final double PLENTY = 200_000;
+    private static final double UNLIMITED_RATE = 200_000;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long PAUSE_NANOS = 100_000_000;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void keepsLeasesAndWritesUnderOverload() {
         NodeSpec spec =
-                NodeSpec.of(ServerProgram.underTest(), folder.resolve("data")).withBothCompilers();
+                NodeSpec.of(ServerProgram.underTest(), directory.resolve("data")).withBothCompilers();
         Map<ByteString, Long> acknowledged = new HashMap<>();
         try (Node node = spec.start();
-                ApiClient client = ApiClient.apart(node.ports(), PATIENCE);
-                Crowd crowd = new Crowd(node.ports(), CLIENTS, PATIENCE)) {
+                ApiClient client = ApiClient.withOwnEventLoop(node.ports(), TIMEOUT);
+                ClientPool crowd = new ClientPool(node.ports(), CLIENTS, TIMEOUT)) {
             // Warm up first, because a node is much slower right after it starts.
-            rate(crowd, PLENTY, POLITE, TIME.dividedBy(3));
-            double best = rate(crowd, PLENTY, POLITE, TIME.dividedBy(3));
+            rate(crowd, UNLIMITED_RATE, NORMAL_IN_FLIGHT, TIME.dividedBy(3));
+            double best = rate(crowd, UNLIMITED_RATE, NORMAL_IN_FLIGHT, TIME.dividedBy(3));
             Leases leases = new Leases(client);
-            Watchman watchman = new Watchman(client, leases);
-            CompletableFuture<Void> watching = CompletableFuture.runAsync(watchman::run);
-            double served = rate(crowd, best * TIMES, IMPATIENT, TIME);
-            watchman.enough.set(true);
+            HealthMonitor monitor = new HealthMonitor(client, leases);
+            CompletableFuture<Void> watching = CompletableFuture.runAsync(monitor::run);
+            double served = rate(crowd, best * TIMES, OVERLOAD_IN_FLIGHT, TIME);
+            monitor.enough.set(true);
             watching.join();
-            crowd.awaitAnswers();
-            report(node, crowd, best, served, watchman);
-            assertThat(watchman.lost).as("expired leases").isEmpty();
+            crowd.awaitResponses();
+            report(node, crowd, best, served, monitor);
+            assertThat(monitor.lost).as("expired leases").isEmpty();
             assertThat(leases.withoutKey()).as("leases without their key").isEmpty();
             assertThat(new ProcessMemory(node).peakMib()).as("MiB in memory").isLessThan(RESIDENT_MIB);
             assertThat(served).as("puts a second, of %s at best", best).isGreaterThanOrEqualTo(best * BAR);
             if (BAR > 0) {
-                assertThat(watchman.slowest.get()).as("slowest health check in ns").isLessThan(1_000_000_000L);
+                assertThat(monitor.slowest.get()).as("slowest health check in ns").isLessThan(1_000_000_000L);
             }
             acknowledged.putAll(crowd.acknowledged());
             requireAll(client, acknowledged);
@@ -91,9 +91,9 @@ class OverloadIT {
     }
 
     /** Offers load at the given rate and returns the successful puts per second. */
-    private static double rate(Crowd crowd, double perSecond, int mostOpen, Duration time) {
+    private static double rate(ClientPool crowd, double perSecond, int maxInFlight, Duration time) {
         long before = crowd.answered();
-        crowd.ask(perSecond, mostOpen, time);
+        crowd.send(perSecond, maxInFlight, time);
         return (crowd.answered() - before) / (time.toNanos() / 1e9);
     }
 
@@ -114,7 +114,7 @@ class OverloadIT {
                 .isGreaterThanOrEqualTo(revision));
     }
 
-    private static void report(Node node, Crowd crowd, double best, double served, Watchman watchman) {
+    private static void report(Node node, ClientPool crowd, double best, double served, HealthMonitor monitor) {
         System.out.printf(
                 "overload: %.0f puts/s at best, %.0f with %d clients that asked %d in all; refused %s; health %d"
                         + " times, slowest %d ms; at most %d MiB%n",
@@ -123,13 +123,13 @@ class OverloadIT {
                 CLIENTS,
                 crowd.asked(),
                 crowd.refused(),
-                watchman.asked,
-                watchman.slowest.get() / 1_000_000,
+                monitor.asked,
+                monitor.slowest.get() / 1_000_000,
                 new ProcessMemory(node).peakMib());
     }
 
     /** Checks health and renews leases continuously. Any error fails the test. */
-    private static final class Watchman {
+    private static final class HealthMonitor {
         private final ApiClient client;
         private final Leases leases;
         private final AtomicBoolean enough = new AtomicBoolean();
@@ -137,7 +137,7 @@ class OverloadIT {
         private final List<Long> lost = new ArrayList<>();
         private int asked;
 
-        Watchman(ApiClient client, Leases leases) {
+        HealthMonitor(ApiClient client, Leases leases) {
             this.client = client;
             this.leases = leases;
         }

@@ -47,7 +47,7 @@ final class Content {
     /** Writes the sample data, enables authentication, and finally raises a NOSPACE alarm. */
     static void write(ApiClient client) {
         writeKeys(client);
-        ask(
+        call(
                 client,
                 EtcdMethods.KV_COMPACT,
                 CompactionRequest.newBuilder()
@@ -56,31 +56,31 @@ final class Content {
                         .build());
         users(client);
         ApiClient root = as(client, "root");
-        ask(root, EtcdMethods.MAINTENANCE_ALARM, alarm(AlarmRequest.AlarmAction.ACTIVATE));
+        call(root, EtcdMethods.MAINTENANCE_ALARM, alarm(AlarmRequest.AlarmAction.ACTIVATE));
     }
 
     static void writeKeys(ApiClient client) {
         for (int i = 0; i < PUTS; i++) {
-            ask(client, EtcdMethods.KV_PUT, put("k" + i % KEYS, "v" + i, 0));
+            call(client, EtcdMethods.KV_PUT, put("k" + i % KEYS, "v" + i, 0));
         }
-        ask(client, EtcdMethods.KV_PUT, put("big", "x".repeat(BIG), 0));
-        ask(
+        call(client, EtcdMethods.KV_PUT, put("big", "x".repeat(BIG), 0));
+        call(
                 client,
                 EtcdMethods.KV_DELETE_RANGE,
                 DeleteRangeRequest.newBuilder().setKey(text("k3")).build());
-        ask(
+        call(
                 client,
                 EtcdMethods.LEASE_GRANT,
                 LeaseGrantRequest.newBuilder()
                         .setID(LEASE)
                         .setTTL(LEASE_SECONDS)
                         .build());
-        ask(client, EtcdMethods.KV_PUT, put("leased", "", LEASE));
+        call(client, EtcdMethods.KV_PUT, put("leased", "", LEASE));
     }
 
     private static void users(ApiClient client) {
         for (String user : new String[] {"root", "alice"}) {
-            ask(
+            call(
                     client,
                     EtcdMethods.AUTH_USER_ADD,
                     AuthUserAddRequest.newBuilder()
@@ -88,7 +88,7 @@ final class Content {
                             .setPassword(user)
                             .build());
         }
-        ask(
+        call(
                 client,
                 EtcdMethods.AUTH_ROLE_ADD,
                 AuthRoleAddRequest.newBuilder().setName("reader").build());
@@ -97,16 +97,16 @@ final class Content {
                 .setKey(text("k"))
                 .setRangeEnd(text("l"))
                 .build();
-        ask(
+        call(
                 client,
                 EtcdMethods.AUTH_ROLE_GRANT_PERMISSION,
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName("reader")
                         .setPerm(permission)
                         .build());
-        ask(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("alice", "reader"));
-        ask(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("root", "root"));
-        ask(client, EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+        call(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("alice", "reader"));
+        call(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("root", "root"));
+        call(client, EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
     }
 
     /** Returns the KV hash at the latest revision, together with that revision and the compact revision. */
@@ -133,7 +133,7 @@ final class Content {
         assertThat(lease.getGrantedTTL()).isEqualTo(LEASE_SECONDS);
         assertThat(lease.getKeysList()).containsExactly(text("leased"));
         alarm(root);
-        ask(root, EtcdMethods.KV_PUT, put("k1", "later", 0));
+        call(root, EtcdMethods.KV_PUT, put("k1", "later", 0));
         assertThat(value(alice, "k1", 0)).isEqualTo("later");
     }
 
@@ -141,8 +141,8 @@ final class Content {
         AlarmResponse standing =
                 root.call(EtcdMethods.MAINTENANCE_ALARM, alarm(AlarmRequest.AlarmAction.GET), AlarmResponse.class);
         assertThat(standing.getAlarmsList()).hasSize(1);
-        refused("database space exceeded", () -> ask(root, EtcdMethods.KV_PUT, put("k1", "", 0)));
-        ask(root, EtcdMethods.MAINTENANCE_ALARM, alarm(AlarmRequest.AlarmAction.DEACTIVATE));
+        refused("database space exceeded", () -> call(root, EtcdMethods.KV_PUT, put("k1", "", 0)));
+        call(root, EtcdMethods.MAINTENANCE_ALARM, alarm(AlarmRequest.AlarmAction.DEACTIVATE));
     }
 
     private static AlarmRequest alarm(AlarmRequest.AlarmAction action) {
@@ -205,7 +205,7 @@ final class Content {
         return ByteString.copyFromUtf8(text);
     }
 
-    private static void ask(ApiClient client, EtcdMethods method, Message request) {
+    private static void call(ApiClient client, EtcdMethods method, Message request) {
         client.call(method, request, method.response().getClass());
     }
 }

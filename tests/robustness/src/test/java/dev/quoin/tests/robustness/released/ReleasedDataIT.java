@@ -26,10 +26,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ReleasedDataIT {
     private static final Path RELEASES = Path.of("src/test/resources/released").toAbsolutePath();
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final ServerProgram today = ServerProgram.underTest();
 
@@ -37,7 +37,7 @@ class ReleasedDataIT {
     static void keep(@TempDir Path work) throws IOException {
         String name = System.getProperty("quoin.released.keep");
         if (name != null) {
-            new Keeper(Path.of(System.getProperty("quoin.former")), work, RELEASES.resolve(name)).keepAll();
+            new FixtureWriter(Path.of(System.getProperty("quoin.former")), work, RELEASES.resolve(name)).writeAll();
         }
     }
 
@@ -45,20 +45,20 @@ class ReleasedDataIT {
     @MethodSource("directories")
     void aDirectoryOpens(Path archive) throws IOException {
         String name = archive.getFileName().toString().replace(".tar.gz", "");
-        new Command(List.of("tar", "-xzf", archive.toString(), "-C", folder.toString()))
-                .run("", PATIENCE)
+        new Command(List.of("tar", "-xzf", archive.toString(), "-C", directory.toString()))
+                .run("", TIMEOUT)
                 .expectSuccess();
-        NodeSpec spec = spec(archive.getParent(), folder.resolve(name), name);
+        NodeSpec spec = spec(archive.getParent(), directory.resolve(name), name);
         verify(spec, Files.readString(archive.resolveSibling(name + ".hash")).strip());
     }
 
     @ParameterizedTest
     @MethodSource("backups")
     void aBackupIsRestored(Path backup) throws IOException {
-        Path restored = folder.resolve("restored");
+        Path restored = directory.resolve("restored");
         boolean encrypted = backup.toString().contains("encrypted");
         Stream<String> keys =
-                encrypted ? Stream.of("--decrypt-with=" + backup.resolveSibling(Keeper.KEYS)) : Stream.of();
+                encrypted ? Stream.of("--decrypt-with=" + backup.resolveSibling(FixtureWriter.KEYS)) : Stream.of();
         new Command(Stream.concat(
                                 Stream.of(
                                         tool("quoinutl"),
@@ -68,7 +68,7 @@ class ReleasedDataIT {
                                         "--data-dir=" + restored),
                                 keys)
                         .toList())
-                .run("", PATIENCE)
+                .run("", TIMEOUT)
                 .expectSuccess();
         verify(
                 NodeSpec.of(today, restored).flag("--name", "default").without("--initial-cluster"),
@@ -78,28 +78,28 @@ class ReleasedDataIT {
     @ParameterizedTest
     @MethodSource("recordings")
     void aRecordingIsReplayed(Path recording) {
-        try (Node node = NodeSpec.of(today, folder.resolve("target")).start()) {
+        try (Node node = NodeSpec.of(today, directory.resolve("target")).start()) {
             new Command(List.of(
                             tool("quoinctl"),
                             "--endpoints=" + node.ports().clientEndpoint(),
                             "replay",
                             "--speed=0",
                             recording.toString()))
-                    .run("", PATIENCE)
+                    .run("", TIMEOUT)
                     .expectSuccess();
         }
     }
 
     private NodeSpec spec(Path release, Path data, String name) {
         NodeSpec spec = NodeSpec.of(today, data).without("--initial-cluster");
-        if (name.equals(Keeper.MEMBER)) {
+        if (name.equals(FixtureWriter.MEMBER)) {
             // The other members of its cluster are not running.
             return spec.flag("--name", name).flag("--force-new-cluster", "true");
         }
-        spec.flag("--backend", name.replace(Keeper.ENCRYPTED, ""));
-        return name.endsWith(Keeper.ENCRYPTED)
+        spec.flag("--backend", name.replace(FixtureWriter.ENCRYPTED, ""));
+        return name.endsWith(FixtureWriter.ENCRYPTED)
                 ? spec.flag(
-                        "--encryption-key-file", release.resolve(Keeper.KEYS).toString())
+                        "--encryption-key-file", release.resolve(FixtureWriter.KEYS).toString())
                 : spec;
     }
 

@@ -43,19 +43,19 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that every API method writes an audit record with the caller and the request, and without secrets. */
 class AuditLogIT {
     /** The deadline that ends streams that would otherwise run forever. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void everyCallLeavesALineWithoutSecrets() throws IOException {
-        Path log = folder.resolve("audit.log");
+        Path log = directory.resolve("audit.log");
         NodeSpec spec =
-                NodeSpec.of(ServerProgram.underTest(), folder.resolve("data")).flag("--audit-log", log.toString());
+                NodeSpec.of(ServerProgram.underTest(), directory.resolve("data")).flag("--audit-log", log.toString());
         try (Node node = spec.start();
                 ApiClient client = node.client();
-                ApiClient impatient = new ApiClient(node.ports(), PATIENCE)) {
+                ApiClient impatient = new ApiClient(node.ports(), TIMEOUT)) {
             for (EtcdMethods method : EtcdMethods.values()) {
                 ApiClient caller = method.kind() == MethodKind.SERVER_STREAM ? impatient : client;
                 assertThat(call(caller, method, SampleRequest.of(method.request())))
@@ -107,9 +107,9 @@ class AuditLogIT {
 
     @Test
     void logsDeniedRequestsRegardlessOfPolicy() throws IOException {
-        Path log = folder.resolve("audit.log");
-        Path policy = Files.writeString(folder.resolve("policy.yaml"), "rules:\n- methods: [Put]\n  users: [root]\n");
-        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"))
+        Path log = directory.resolve("audit.log");
+        Path policy = Files.writeString(directory.resolve("policy.yaml"), "rules:\n- methods: [Put]\n  users: [root]\n");
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"))
                 .flag("--audit-log", log.toString())
                 .flag("--audit-log-rotation-config-json", "{\"maxsize\": 1}")
                 .flag("--audit-policy", policy.toString());

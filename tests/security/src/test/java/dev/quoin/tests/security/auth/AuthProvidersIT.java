@@ -32,7 +32,7 @@ class AuthProvidersIT {
     private static final String ROW = "%-28s %-14s %-44s %-44s %s%n";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final Authority authority = Authority.named("ca");
     private final List<String> wrong = new ArrayList<>();
@@ -45,22 +45,22 @@ class AuthProvidersIT {
 
     @BeforeEach
     void prepare() throws IOException {
-        program = BadgeTree.in(folder.resolve("quoin"));
-        Files.writeString(folder.resolve("ca.crt"), authority.pem());
+        program = BadgeTree.in(directory.resolve("quoin"));
+        Files.writeString(directory.resolve("ca.crt"), authority.pem());
     }
 
     @AfterEach
     void unlink() throws IOException {
-        BadgeTree.unlink(folder);
+        BadgeTree.unlink(directory);
     }
 
     private NodeSpec spec(String name, Jwt issuer) throws IOException {
-        return NodeSpec.of(program, folder.resolve(name))
+        return NodeSpec.of(program, directory.resolve(name))
                 .flag("--oidc-issuer", Jwt.ISSUER)
                 .flag("--oidc-audience", Jwt.AUDIENCE)
                 .flag(
                         "--oidc-keys",
-                        Files.writeString(folder.resolve("keys.json"), issuer.published())
+                        Files.writeString(directory.resolve("keys.json"), issuer.published())
                                 .toString());
     }
 
@@ -71,21 +71,21 @@ class AuthProvidersIT {
     /** Uses simple tokens on a port that requires client certificates. */
     @Test
     void authenticatesOverTls() throws Exception {
-        authority.certificate("node").hosts("127.0.0.1").issue().write(folder, "node");
+        authority.certificate("node").hosts("127.0.0.1").issue().write(directory, "node");
         Jwt issuer = new Jwt();
         NodeSpec spec = spec("tls", issuer).flag("--auth", "tls,oidc,badge");
         String url = spec.ports().clientUrl().replace("http:", "https:");
         spec.flag("--listen-client-urls", url)
                 .flag("--advertise-client-urls", url)
-                .flag("--cert-file", folder.resolve("node.crt").toString())
-                .flag("--key-file", folder.resolve("node.key").toString())
-                .flag("--trusted-ca-file", folder.resolve("ca.crt").toString())
+                .flag("--cert-file", directory.resolve("node.crt").toString())
+                .flag("--key-file", directory.resolve("node.key").toString())
+                .flag("--trusted-ca-file", directory.resolve("ca.crt").toString())
                 .flag("--client-cert-auth", "true");
         try (Node node = spec.start()) {
-            Putters putters = new Putters(node.ports(), authority, folder, program.executable());
+            Putters putters = new Putters(node.ports(), authority, directory, program.executable());
             Users users = new Users(node.ports(), authority);
             users.make();
-            String ended = users.endedToken();
+            String ended = users.invalidatedToken();
             String noCertificates = "user name is empty";
             check(putters, "certificate", "alice", shown("alice"), SERVED, noCertificates, SERVED);
             check(putters, "certificate", "bob", shown("bob"), DENIED, noCertificates, DENIED);
@@ -132,13 +132,13 @@ class AuthProvidersIT {
     @Test
     void authenticatesWithoutTls() throws Exception {
         byte[] secret = "a secret of at least thirty-two bytes".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
-        Path key = Files.write(folder.resolve("secret"), secret);
+        Path key = Files.write(directory.resolve("secret"), secret);
         Jwt issuer = new Jwt();
         NodeSpec spec = spec("clear", issuer)
                 .flag("--auth", "oidc,badge")
                 .flag("--auth-token", "jwt,sign-method=HS256,priv-key=" + key);
         try (Node node = spec.start()) {
-            Putters putters = new Putters(node.ports(), null, folder, program.executable());
+            Putters putters = new Putters(node.ports(), null, directory, program.executable());
             Users users = new Users(node.ports(), null);
             users.make();
             check(putters, "password, signed token", "alice", Login.password("alice", "a"), SERVED);

@@ -24,9 +24,9 @@ final class BadgeTree {
     private BadgeTree() {}
 
     /** Links the built distribution into a directory and installs the plugin. */
-    static ServerProgram in(Path folder) throws IOException {
+    static ServerProgram in(Path directory) throws IOException {
         Path built = ServerProgram.underTest().executable().getParent().getParent();
-        Path home = Files.createDirectories(folder);
+        Path home = Files.createDirectories(directory);
         for (String part : List.of("bin", "plugins")) {
             Files.createDirectory(home.resolve(part));
             for (Path file : list(built.resolve(part))) {
@@ -81,15 +81,15 @@ final class BadgeTree {
         jar.closeEntry();
     }
 
-    private static List<Path> list(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
         }
     }
 
     /** Deletes the symbolic links, which JUnit would warn about during cleanup. */
-    static void unlink(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    static void unlink(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path link : files.filter(Files::isSymbolicLink).toList()) {
                 Files.delete(link);
             }

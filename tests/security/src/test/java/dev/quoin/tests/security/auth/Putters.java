@@ -33,17 +33,17 @@ import java.util.regex.Pattern;
  *
  * @param authority the CA of all certificates, or null for a node without TLS
  */
-record Putters(Ports ports, Authority authority, Path folder, Path launcher) {
+record Putters(Ports ports, Authority authority, Path directory, Path launcher) {
     static final String KEY = "k";
     static final String SERVED = "served";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern FIELD = Pattern.compile("\"(?:message|token)\":\"((?:[^\"\\\\]|\\\\.)*)\"");
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
     String byGrpc(Login login) {
         try (ApiClient client = authority == null
-                ? new ApiClient(ports, PATIENCE)
-                : new ApiClient(ports, PATIENCE, Handshake.grpc(login.certificate(), authority))) {
+                ? new ApiClient(ports, TIMEOUT)
+                : new ApiClient(ports, TIMEOUT, Handshake.grpc(login.certificate(), authority))) {
             String token = login.token();
             if (login.password() != null) {
                 AuthenticateRequest request = AuthenticateRequest.newBuilder()
@@ -78,20 +78,20 @@ record Putters(Ports ports, Authority authority, Path folder, Path launcher) {
         try (HttpClient client = builder.build()) {
             String token = login.token();
             if (login.password() != null) {
-                HttpResponse<String> answer = post(
+                HttpResponse<String> response = post(
                         client,
                         "/v3/auth/authenticate",
                         "{\"name\":\"" + login.user() + "\",\"password\":\"" + login.password() + "\"}",
                         null);
-                token = field(answer);
-                if (answer.statusCode() != 200) {
+                token = field(response);
+                if (response.statusCode() != 200) {
                     return token;
                 }
             }
             String key = Base64.getEncoder().encodeToString(KEY.getBytes(StandardCharsets.UTF_8));
-            HttpResponse<String> answer =
+            HttpResponse<String> response =
                     post(client, "/v3/kv/put", "{\"key\":\"" + key + "\",\"value\":\"anNvbg==\"}", token);
-            return answer.statusCode() == 200 ? SERVED : field(answer);
+            return response.statusCode() == 200 ? SERVED : field(response);
         } catch (IOException e) {
             return "no connection";
         }
@@ -101,7 +101,7 @@ record Putters(Ports ports, Authority authority, Path folder, Path launcher) {
             throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         URI.create((authority == null ? "http" : "https") + "://" + ports.clientEndpoint() + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .POST(HttpRequest.BodyPublishers.ofString(body));
         if (token != null) {
             request.header("Authorization", "bearer " + token);
@@ -109,9 +109,9 @@ record Putters(Ports ports, Authority authority, Path folder, Path launcher) {
         return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    private static String field(HttpResponse<String> answer) {
-        Matcher found = FIELD.matcher(answer.body());
-        return found.find() ? found.group(1).replace("\\\"", "\"") : answer.body();
+    private static String field(HttpResponse<String> response) {
+        Matcher found = FIELD.matcher(response.body());
+        return found.find() ? found.group(1).replace("\\\"", "\"") : response.body();
     }
 
     String byQuoinctl(Login login) throws IOException {
@@ -121,10 +121,10 @@ record Putters(Ports ports, Authority authority, Path folder, Path launcher) {
         // The dial timeout includes the login, which can take seconds in a new process on a busy machine.
         words.addAll(List.of("--dial-timeout=20s", "--command-timeout=20s"));
         if (login.certificate() != null) {
-            login.certificate().write(folder, "shown");
-            words.add("--cacert=" + folder.resolve("ca.crt"));
-            words.add("--cert=" + folder.resolve("shown.crt"));
-            words.add("--key=" + folder.resolve("shown.key"));
+            login.certificate().write(directory, "shown");
+            words.add("--cacert=" + directory.resolve("ca.crt"));
+            words.add("--cert=" + directory.resolve("shown.crt"));
+            words.add("--key=" + directory.resolve("shown.key"));
         }
         if (login.token() != null) {
             words.add("--auth-jwt-token=" + login.token());
@@ -133,7 +133,7 @@ record Putters(Ports ports, Authority authority, Path folder, Path launcher) {
             words.add("--user=" + login.user() + ":" + login.password());
         }
         words.addAll(List.of("put", KEY, "quoinctl"));
-        CommandResult result = new Command(words).run("", PATIENCE);
+        CommandResult result = new Command(words).run("", TIMEOUT);
         return result.exitCode() == 0 ? SERVED : result.errors().strip();
     }
 }

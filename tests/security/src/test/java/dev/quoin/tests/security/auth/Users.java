@@ -24,22 +24,22 @@ import java.time.Duration;
  * letter of the name.
  */
 record Users(Ports ports, Authority authority) {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
     private ApiClient client() {
         return authority == null
-                ? new ApiClient(ports, PATIENCE)
+                ? new ApiClient(ports, TIMEOUT)
                 : new ApiClient(
                         ports,
-                        PATIENCE,
+                        TIMEOUT,
                         Handshake.grpc(authority.certificate("somebody").issue(), authority));
     }
 
     void make() {
         try (ApiClient client = client()) {
             for (String user : new String[] {"root", "alice", "bob", "carol"}) {
-                ask(
+                call(
                         client,
                         EtcdMethods.AUTH_USER_ADD,
                         AuthUserAddRequest.newBuilder()
@@ -47,7 +47,7 @@ record Users(Ports ports, Authority authority) {
                                 .setPassword(user.substring(0, 1))
                                 .build());
             }
-            ask(
+            call(
                     client,
                     EtcdMethods.AUTH_ROLE_ADD,
                     AuthRoleAddRequest.newBuilder().setName("writer").build());
@@ -55,16 +55,16 @@ record Users(Ports ports, Authority authority) {
                     .setPermType(Permission.Type.READWRITE)
                     .setKey(ByteString.copyFromUtf8(Putters.KEY))
                     .build();
-            ask(
+            call(
                     client,
                     EtcdMethods.AUTH_ROLE_GRANT_PERMISSION,
                     AuthRoleGrantPermissionRequest.newBuilder()
                             .setName("writer")
                             .setPerm(permission)
                             .build());
-            ask(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("alice", "writer"));
-            ask(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("root", "root"));
-            ask(client, EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+            call(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("alice", "writer"));
+            call(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("root", "root"));
+            call(client, EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
         }
     }
 
@@ -72,7 +72,7 @@ record Users(Ports ports, Authority authority) {
         return AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build();
     }
 
-    private static void ask(ApiClient client, EtcdMethods method, Message request) {
+    private static void call(ApiClient client, EtcdMethods method, Message request) {
         client.call(method, request, method.response().getClass());
     }
 
@@ -88,12 +88,12 @@ record Users(Ports ports, Authority authority) {
     }
 
     /** Returns a token of carol's that was invalidated by a password change. */
-    String endedToken() {
+    String invalidatedToken() {
         String ended = token("carol", "c");
         Metadata root = new Metadata();
         root.put(TOKEN, token("root", "r"));
         try (ApiClient client = client()) {
-            ask(
+            call(
                     client.with(root),
                     EtcdMethods.AUTH_USER_CHANGE_PASSWORD,
                     AuthUserChangePasswordRequest.newBuilder()

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * backend.
  */
 class EncryptionIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> BACKENDS =
             List.of(System.getProperty("quoin.encryption.backends", "rocksdb").split(","));
     private static final int PUTS = Integer.getInteger("quoin.encryption.puts", 200);
@@ -39,11 +39,11 @@ class EncryptionIT {
     private final Random random = new Random(17);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private NodeSpec spec(String backend) {
         assumeTrue(program.isQuoin(), "etcd has no encryption");
-        return NodeSpec.of(program, folder.resolve("data")).flag("--backend", backend);
+        return NodeSpec.of(program, directory.resolve("data")).flag("--backend", backend);
     }
 
     @ParameterizedTest
@@ -52,29 +52,29 @@ class EncryptionIT {
         assumeTrue(BACKENDS.contains(backend), "not chosen: add " + backend + " to -Dquoin.encryption.backends=");
         NodeSpec spec = spec(backend);
         Path data = spec.dataDir();
-        String hash = live(spec, null);
-        assertThat(Marked.findings(data)).as("in clear").isNotEmpty();
-        Path keys = folder.resolve("keys");
+        String hash = runAndHash(spec, null);
+        assertThat(MarkedData.filesWithPlaintext(data)).as("in clear").isNotEmpty();
+        Path keys = directory.resolve("keys");
         spec.flag("--encryption-key-file", keys.toString());
         for (String[] names : new String[][] {{"k1"}, {"k2", "k1"}, {"k2"}}) {
-            Marked.keys(keys, names);
-            hash = live(spec, hash);
-            assertThat(Marked.findings(data)).as("under " + names[0]).isEmpty();
+            MarkedData.keys(keys, names);
+            hash = runAndHash(spec, hash);
+            assertThat(MarkedData.filesWithPlaintext(data)).as("under " + names[0]).isEmpty();
         }
-        hash = live(spec.flag("--encryption", "false"), hash);
-        live(spec.without("--encryption").without("--encryption-key-file"), hash);
-        assertThat(Marked.findings(data)).as("in clear again").isNotEmpty();
+        hash = runAndHash(spec.flag("--encryption", "false"), hash);
+        runAndHash(spec.without("--encryption").without("--encryption-key-file"), hash);
+        assertThat(MarkedData.filesWithPlaintext(data)).as("in clear again").isNotEmpty();
     }
 
     /** Starts the node, writes keys and stops it cleanly, so that the store has all writes. Returns the final hash. */
-    private String live(NodeSpec spec, @Nullable String expected) {
+    private String runAndHash(NodeSpec spec, @Nullable String expected) {
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
             if (expected != null) {
-                assertThat(Marked.hash(client)).isEqualTo(expected);
+                assertThat(MarkedData.hash(client)).isEqualTo(expected);
             }
-            Marked.put(client, PUTS, random);
-            String hash = Marked.hash(client);
+            MarkedData.put(client, PUTS, random);
+            String hash = MarkedData.hash(client);
             node.terminate();
             return hash;
         }
@@ -83,9 +83,9 @@ class EncryptionIT {
     @Test
     void startupReportsMissingKey() throws IOException {
         NodeSpec spec = spec("rocksdb");
-        Path keys = Marked.keys(folder.resolve("keys"), "k1");
-        live(spec.flag("--encryption-key-file", keys.toString()), null);
-        Path other = Marked.keys(folder.resolve("other"), "k9");
+        Path keys = MarkedData.keys(directory.resolve("keys"), "k1");
+        runAndHash(spec.flag("--encryption-key-file", keys.toString()), null);
+        Path other = MarkedData.keys(directory.resolve("other"), "k9");
         refuse(
                 spec.flag("--encryption-key-file", other.toString()),
                 "is encrypted by the key k1, and only k9 was given");
@@ -108,7 +108,7 @@ class EncryptionIT {
     }
 
     private static void refuse(NodeSpec spec, String expected) {
-        CommandResult result = spec.command().run("", PATIENCE);
+        CommandResult result = spec.command().run("", TIMEOUT);
         assertThat(result.exitCode()).isNotZero();
         assertThat(result.errors()).contains(expected).contains(spec.dataDir().toString());
     }
@@ -116,13 +116,13 @@ class EncryptionIT {
     @Test
     void anEncryptedSnapshotBecomesAnEncryptedMember() throws IOException {
         NodeSpec spec = spec("rocksdb");
-        Path keys = Marked.keys(folder.resolve("keys"), "k1");
-        Path saved = folder.resolve("saved");
+        Path keys = MarkedData.keys(directory.resolve("keys"), "k1");
+        Path saved = directory.resolve("saved");
         String hash;
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
-            Marked.put(client, PUTS, random);
-            hash = Marked.hash(client);
+            MarkedData.put(client, PUTS, random);
+            hash = MarkedData.hash(client);
             run(
                             "quoinctl",
                             "--endpoints",
@@ -133,7 +133,7 @@ class EncryptionIT {
                             "--encrypt-with=" + keys)
                     .expectSuccess();
         }
-        assertThat(Marked.findings(folder).stream().filter(file -> file.equals(saved)))
+        assertThat(MarkedData.filesWithPlaintext(directory).stream().filter(file -> file.equals(saved)))
                 .isEmpty();
         assertThat(tool("snapshot", "status", saved.toString()).errors())
                 .contains(saved + " is an encrypted snapshot: pass its key file with --decrypt-with");
@@ -141,7 +141,7 @@ class EncryptionIT {
                         .expectSuccess()
                         .text())
                 .contains(hash.substring(0, hash.indexOf(' ')));
-        NodeSpec restored = NodeSpec.of(program, folder.resolve("restored"));
+        NodeSpec restored = NodeSpec.of(program, directory.resolve("restored"));
         tool(
                         "snapshot",
                         "restore",
@@ -161,11 +161,11 @@ class EncryptionIT {
                         "--initial-advertise-peer-urls",
                         restored.ports().peerUrl())
                 .expectSuccess();
-        assertThat(Marked.findings(restored.dataDir())).isEmpty();
+        assertThat(MarkedData.filesWithPlaintext(restored.dataDir())).isEmpty();
         try (Node node =
                         restored.flag("--encryption-key-command", "cat " + keys).start();
                 ApiClient client = node.client()) {
-            assertThat(Marked.hash(client)).isEqualTo(hash);
+            assertThat(MarkedData.hash(client)).isEqualTo(hash);
         }
         byte[] damaged = Files.readAllBytes(saved);
         damaged[damaged.length / 2] ^= 1;
@@ -183,6 +183,6 @@ class EncryptionIT {
         List<String> all = new ArrayList<>(
                 List.of(program.executable().resolveSibling(name).toString()));
         all.addAll(List.of(words));
-        return new Command(all).run("", PATIENCE);
+        return new Command(all).run("", TIMEOUT);
     }
 }

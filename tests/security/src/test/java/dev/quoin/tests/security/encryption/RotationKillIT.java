@@ -31,48 +31,48 @@ class RotationKillIT {
     private final Random random = new Random(SEED);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void killDuringKeyChangeLosesNoData() throws IOException {
         assumeTrue(program.isQuoin(), "etcd has no encryption");
         System.out.println("kills during changes of keys: " + ROUNDS + ", -Dquoin.rotation.seed=" + SEED);
-        Path keys = Marked.keys(folder.resolve("keys"), "k0");
+        Path keys = MarkedData.keys(directory.resolve("keys"), "k0");
         NodeSpec[] members = new NodeSpec[BACKENDS.length];
         String[] hashes = new String[BACKENDS.length];
         for (int round = 1; round <= ROUNDS; round++) {
             int at = round % BACKENDS.length;
             if (members[at] == null) {
-                members[at] = NodeSpec.of(program, folder.resolve(BACKENDS[at]))
+                members[at] = NodeSpec.of(program, directory.resolve(BACKENDS[at]))
                         .flag("--backend", BACKENDS[at])
                         .flag("--encryption-key-file", keys.toString());
-                hashes[at] = live(members[at], null, PUTS);
+                hashes[at] = runAndHash(members[at], null, PUTS);
             }
             // Every third change of a member disables encryption, and the next one enables it again.
             boolean on = round / BACKENDS.length % 3 != 2;
             members[at].flag("--encryption", Boolean.toString(on));
-            Marked.keys(keys, "k" + round, "k" + (round - 1), "k" + (round - 2), "k" + (round - 3));
+            MarkedData.keys(keys, "k" + round, "k" + (round - 1), "k" + (round - 2), "k" + (round - 3));
             long millis = 300L + random.nextInt(1700);
             try (Node node = members[at].launch()) {
                 LockSupport.parkNanos(millis * 1_000_000);
                 node.kill();
             }
-            hashes[at] = live(members[at], hashes[at], 50);
-            assertThat(Marked.findings(members[at].dataDir()).isEmpty()).isEqualTo(on);
+            hashes[at] = runAndHash(members[at], hashes[at], 50);
+            assertThat(MarkedData.filesWithPlaintext(members[at].dataDir()).isEmpty()).isEqualTo(on);
             System.out.printf(
                     "round %2d: %s killed after %d ms of a start with k%d, encryption %s%n",
                     round, BACKENDS[at], millis, round, on ? "on" : "off");
         }
     }
 
-    private String live(NodeSpec spec, @Nullable String expected, int puts) {
+    private String runAndHash(NodeSpec spec, @Nullable String expected, int puts) {
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
             if (expected != null) {
-                assertThat(Marked.hash(client)).isEqualTo(expected);
+                assertThat(MarkedData.hash(client)).isEqualTo(expected);
             }
-            Marked.put(client, puts, random);
-            String hash = Marked.hash(client);
+            MarkedData.put(client, puts, random);
+            String hash = MarkedData.hash(client);
             node.terminate();
             return hash;
         }

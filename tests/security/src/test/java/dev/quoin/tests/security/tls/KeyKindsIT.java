@@ -36,11 +36,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class KeyKindsIT {
     private static final List<String> KINDS = List.of("P-256", "P-521", "Ed25519");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration START = Duration.ofMinutes(2);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final Authority authority = Authority.named("ca");
     private final List<Node> nodes = new ArrayList<>();
@@ -56,7 +56,7 @@ class KeyKindsIT {
 
     @BeforeEach
     void start() throws Exception {
-        Files.writeString(folder.resolve("ca.crt"), authority.pem());
+        Files.writeString(directory.resolve("ca.crt"), authority.pem());
         List<Ports> ports = KINDS.stream().map(kind -> Ports.free()).toList();
         String cluster = IntStream.range(0, KINDS.size())
                 .mapToObj(i -> "m" + i + "=" + SecureMembers.secure(ports.get(i).peerUrl()))
@@ -74,8 +74,8 @@ class KeyKindsIT {
 
     private NodeSpec spec(String name, String kind, Ports ports, String cluster)
             throws IOException, GeneralSecurityException {
-        authority.certificate(name).hosts("127.0.0.1").with(keys(kind)).issue().write(folder, name);
-        NodeSpec spec = NodeSpec.on(ports, ServerProgram.underTest(), folder.resolve("data-" + name))
+        authority.certificate(name).hosts("127.0.0.1").with(keys(kind)).issue().write(directory, name);
+        NodeSpec spec = NodeSpec.on(ports, ServerProgram.underTest(), directory.resolve("data-" + name))
                 .flag("--name", name)
                 .flag("--initial-cluster", cluster)
                 .flag("--listen-client-urls", SecureMembers.secure(ports.clientUrl()))
@@ -83,9 +83,9 @@ class KeyKindsIT {
                 .flag("--listen-peer-urls", SecureMembers.secure(ports.peerUrl()))
                 .flag("--initial-advertise-peer-urls", SecureMembers.secure(ports.peerUrl()));
         for (String side : List.of("--", "--peer-")) {
-            spec.flag(side + "cert-file", folder.resolve(name + ".crt").toString())
-                    .flag(side + "key-file", folder.resolve(name + ".key").toString())
-                    .flag(side + "trusted-ca-file", folder.resolve("ca.crt").toString())
+            spec.flag(side + "cert-file", directory.resolve(name + ".crt").toString())
+                    .flag(side + "key-file", directory.resolve(name + ".key").toString())
+                    .flag(side + "trusted-ca-file", directory.resolve("ca.crt").toString())
                     .flag(side + "client-cert-auth", "true");
         }
         return spec;
@@ -96,7 +96,7 @@ class KeyKindsIT {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         Map<String, String> refused = new LinkedHashMap<>();
         for (String kind : List.of("P-256", "P-384", "P-521", "Ed25519", "RSA")) {
-            authority.certificate("client").with(keys(kind)).issue().write(folder, "client");
+            authority.certificate("client").with(keys(kind)).issue().write(directory, "client");
             for (int i = 0; i < KINDS.size(); i++) {
                 CommandResult put = put(i);
                 if (put.exitCode() != 0) {
@@ -112,13 +112,13 @@ class KeyKindsIT {
                         Peer.require().etcdctl().toString(),
                         "--endpoints="
                                 + SecureMembers.secure(nodes.get(member).ports().clientUrl()),
-                        "--cacert=" + folder.resolve("ca.crt"),
-                        "--cert=" + folder.resolve("client.crt"),
-                        "--key=" + folder.resolve("client.key"),
+                        "--cacert=" + directory.resolve("ca.crt"),
+                        "--cert=" + directory.resolve("client.crt"),
+                        "--key=" + directory.resolve("client.key"),
                         "put",
                         "key",
                         "value"))
                 .with("ETCDCTL_API", "3")
-                .run("", PATIENCE);
+                .run("", TIMEOUT);
     }
 }

@@ -24,14 +24,14 @@ class MemberNamesIT {
             """;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void membersConnectByHostName() throws Exception {
         Authority authority = Authority.named("ca");
-        Files.writeString(folder.resolve("ca.crt"), authority.pem());
-        authority.certificate("member").hosts("*.cluster.test").issue().write(folder, "member");
-        Files.writeString(folder.resolve("hosts"), HOSTS);
+        Files.writeString(directory.resolve("ca.crt"), authority.pem());
+        authority.certificate("member").hosts("*.cluster.test").issue().write(directory, "member");
+        Files.writeString(directory.resolve("hosts"), HOSTS);
         Ports first = Ports.free();
         Ports second = Ports.free();
         String cluster = "m0=" + url("m0", first) + ",m1=" + url("m1", second);
@@ -47,15 +47,15 @@ class MemberNamesIT {
     }
 
     private NodeSpec spec(String name, Ports ports, String cluster) {
-        return NodeSpec.on(ports, ServerProgram.underTest(), folder.resolve("data-" + name))
-                .environment("QUOIN_JAVA_OPTS", "-Djdk.net.hosts.file=" + folder.resolve("hosts"))
+        return NodeSpec.on(ports, ServerProgram.underTest(), directory.resolve("data-" + name))
+                .environment("QUOIN_JAVA_OPTS", "-Djdk.net.hosts.file=" + directory.resolve("hosts"))
                 .flag("--name", name)
                 .flag("--initial-cluster", cluster)
                 .flag("--listen-peer-urls", SecureMembers.secure(ports.peerUrl()))
                 .flag("--initial-advertise-peer-urls", url(name, ports))
-                .flag("--peer-cert-file", folder.resolve("member.crt").toString())
-                .flag("--peer-key-file", folder.resolve("member.key").toString())
-                .flag("--peer-trusted-ca-file", folder.resolve("ca.crt").toString())
+                .flag("--peer-cert-file", directory.resolve("member.crt").toString())
+                .flag("--peer-key-file", directory.resolve("member.key").toString())
+                .flag("--peer-trusted-ca-file", directory.resolve("ca.crt").toString())
                 .flag("--peer-client-cert-auth", "true");
     }
 }

@@ -34,10 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dquoin.tls.writers=100} sets the number of writers during the rotation.
  */
 class SecureClusterIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final Authority authority = Authority.named("ca");
     private final IssuedCertificate revoked = SecureMembers.client(authority);
@@ -46,7 +46,7 @@ class SecureClusterIT {
 
     @BeforeEach
     void start() {
-        members = new SecureMembers(folder);
+        members = new SecureMembers(directory);
         write(SecureMembers.member(authority));
         members.write("ca.crt", text(authority.pem()));
         members.write("revoked.crl", authority.revocationList(revoked, revokedMember));
@@ -98,19 +98,19 @@ class SecureClusterIT {
 
     private void etcdctl() throws Exception {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
-        SecureMembers.client(authority).write(folder, "client");
+        SecureMembers.client(authority).write(directory, "client");
         Etcdctl etcdctl = new Etcdctl(
                 Peer.require(), SecureMembers.secure(members.node(0).ports().clientUrl()));
         CommandResult healthy = etcdctl.run(
-                "--cacert=" + folder.resolve("ca.crt"),
-                "--cert=" + folder.resolve("client.crt"),
-                "--key=" + folder.resolve("client.key"),
+                "--cacert=" + directory.resolve("ca.crt"),
+                "--cert=" + directory.resolve("client.crt"),
+                "--key=" + directory.resolve("client.key"),
                 "endpoint",
                 "health",
                 "--cluster");
         assertThat(healthy.expectSuccess().text() + healthy.errors()).contains("is healthy");
         CommandResult refused =
-                etcdctl.run("--cacert=" + folder.resolve("ca.crt"), "--command-timeout=2s", "get", "key");
+                etcdctl.run("--cacert=" + directory.resolve("ca.crt"), "--command-timeout=2s", "get", "key");
         assertThat(refused.exitCode()).isNotZero();
     }
 
@@ -162,15 +162,15 @@ class SecureClusterIT {
                 new SecureWriters(members, Handshake.grpc(SecureMembers.client(authority), authority, next))) {
             writers.awaitMore();
             members.write("ca.crt", text(authority.pem() + next.pem()));
-            members.awaitTaken(2);
+            members.awaitReloaded(2);
             writers.awaitMore();
             write(SecureMembers.member(next));
-            members.awaitTaken(3);
+            members.awaitReloaded(3);
             writers.awaitMore();
             writers.show(Handshake.grpc(SecureMembers.client(next), next));
             writers.awaitMore();
             members.write("ca.crt", text(next.pem()));
-            members.awaitTaken(4);
+            members.awaitReloaded(4);
             writers.awaitMore();
             assertThat(writers.failures()).isEmpty();
         }
@@ -183,7 +183,7 @@ class SecureClusterIT {
     }
 
     private void put(IssuedCertificate shown) {
-        try (ApiClient client = new ApiClient(members.node(0).ports(), PATIENCE, Handshake.grpc(shown, authority))) {
+        try (ApiClient client = new ApiClient(members.node(0).ports(), TIMEOUT, Handshake.grpc(shown, authority))) {
             PutRequest request = PutRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8("key"))
                     .setValue(ByteString.copyFromUtf8("value"))
@@ -194,7 +194,7 @@ class SecureClusterIT {
 
     /** Retries until the handshake is accepted, because a valid handshake can time out on a busy machine. */
     private void awaitAccepted(int port) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         boolean accepted = false;
         while (!accepted && System.nanoTime() < deadline) {
             accepted = Handshake.isAccepted(port, SecureMembers.member(authority), authority);
@@ -225,7 +225,7 @@ class SecureClusterIT {
 
     private void awaitRefusal(String message, String reason, Runnable refusedAttempt) {
         String quoted = reason.replace("\"", "\\\"");
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         boolean told = false;
         while (!told && System.nanoTime() < deadline) {
             refusedAttempt.run();

@@ -26,14 +26,14 @@ final class SecureMembers implements AutoCloseable {
     static final String CLIENT_HOST = "client.example";
     private static final int COUNT = 3;
     private static final Duration START = Duration.ofMinutes(2);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final Path folder;
+    private final Path directory;
     private final List<NodeSpec> specs;
     private final List<Node> nodes = new ArrayList<>();
 
-    SecureMembers(Path folder) {
-        this.folder = folder;
+    SecureMembers(Path directory) {
+        this.directory = directory;
         List<Ports> ports =
                 IntStream.range(0, COUNT).mapToObj(i -> Ports.free()).toList();
         String cluster = IntStream.range(0, COUNT)
@@ -49,7 +49,7 @@ final class SecureMembers implements AutoCloseable {
     }
 
     private NodeSpec spec(String name, Ports ports, String cluster) {
-        return NodeSpec.on(ports, ServerProgram.underTest(), folder.resolve("data-" + name))
+        return NodeSpec.on(ports, ServerProgram.underTest(), directory.resolve("data-" + name))
                 .flag("--name", name)
                 .flag("--initial-cluster", cluster)
                 .flag("--listen-client-urls", secure(ports.clientUrl()))
@@ -71,7 +71,7 @@ final class SecureMembers implements AutoCloseable {
     }
 
     private String file(String name) {
-        return folder.resolve(name).toString();
+        return directory.resolve(name).toString();
     }
 
     /** Issues a member certificate for 127.0.0.1, valid for server and client authentication. */
@@ -87,8 +87,8 @@ final class SecureMembers implements AutoCloseable {
     /** Creates or replaces a file atomically. */
     void write(String name, byte[] content) {
         try {
-            Path fresh = Files.write(folder.resolve(name + ".new"), content);
-            Files.move(fresh, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            Path fresh = Files.write(directory.resolve(name + ".new"), content);
+            Files.move(fresh, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -109,7 +109,7 @@ final class SecureMembers implements AutoCloseable {
     }
 
     /** Waits until every member has loaded this version of the certificates on its client and peer listeners. */
-    void awaitTaken(int version) {
+    void awaitReloaded(int version) {
         for (Node node : nodes) {
             for (String side : List.of("client", "peer")) {
                 node.log()
@@ -117,7 +117,7 @@ final class SecureMembers implements AutoCloseable {
                                 line -> line.contains("loaded new TLS certificates")
                                         && line.contains("\"listener\":\"" + side + "\"")
                                         && line.contains("\"version\":" + version),
-                                PATIENCE,
+                                TIMEOUT,
                                 "version " + version + " of the certificates of side " + side);
             }
         }

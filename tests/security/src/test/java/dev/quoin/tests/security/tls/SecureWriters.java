@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Clients that each put to one member. Half of them reuse a connection, and half reconnect for every put. */
 final class SecureWriters implements AutoCloseable {
     private static final int COUNT = Integer.getInteger("quoin.tls.writers", 10);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final SecureMembers members;
     private final List<Thread> threads = new ArrayList<>();
@@ -41,7 +41,7 @@ final class SecureWriters implements AutoCloseable {
         try {
             while (!over) {
                 try (ApiClient client = new ApiClient(
-                        members.node(number % members.all().size()).ports(), PATIENCE, tls)) {
+                        members.node(number % members.all().size()).ports(), TIMEOUT, tls)) {
                     do {
                         put(client, number);
                     } while (keeps && !over);
@@ -76,7 +76,7 @@ final class SecureWriters implements AutoCloseable {
      */
     synchronized void awaitMore() {
         List<Long> enough = done.stream().map(count -> count.get() + 2).toList();
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (failures.isEmpty() && !reached(enough)) {
             long left = (deadline - System.nanoTime()) / 1_000_000;
             if (left <= 0) {
@@ -115,7 +115,7 @@ final class SecureWriters implements AutoCloseable {
         over = true;
         for (Thread thread : threads) {
             try {
-                thread.join(PATIENCE);
+                thread.join(TIMEOUT);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -25,10 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a member logs the URL and the reason when it connects to a peer with an invalid certificate. */
 class WrongMembersIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final Authority authority = Authority.named("ca");
     private final List<SSLServerSocket> others = new ArrayList<>();
@@ -95,8 +95,8 @@ class WrongMembersIT {
         wrong.put(
                 listen(authority.certificate("m").hosts("127.0.0.1").issue(), Authority.named("other")),
                 "remote error: tls: ");
-        Files.writeString(folder.resolve("ca.crt"), authority.pem());
-        authority.certificate("m").hosts("127.0.0.1").issue().write(folder, "member");
+        Files.writeString(directory.resolve("ca.crt"), authority.pem());
+        authority.certificate("m").hosts("127.0.0.1").issue().write(directory, "member");
         Ports ports = Ports.free();
         StringBuilder cluster = new StringBuilder("node=" + SecureMembers.secure(ports.peerUrl()));
         wrong.keySet()
@@ -104,16 +104,16 @@ class WrongMembersIT {
                         .append(cluster.length())
                         .append('=')
                         .append(url));
-        NodeSpec spec = NodeSpec.on(ports, ServerProgram.underTest(), folder.resolve("data"))
+        NodeSpec spec = NodeSpec.on(ports, ServerProgram.underTest(), directory.resolve("data"))
                 .flag("--initial-cluster", cluster.toString())
                 .flag("--listen-peer-urls", SecureMembers.secure(ports.peerUrl()))
                 .flag("--initial-advertise-peer-urls", SecureMembers.secure(ports.peerUrl()))
-                .flag("--peer-cert-file", folder.resolve("member.crt").toString())
-                .flag("--peer-key-file", folder.resolve("member.key").toString())
-                .flag("--peer-trusted-ca-file", folder.resolve("ca.crt").toString());
+                .flag("--peer-cert-file", directory.resolve("member.crt").toString())
+                .flag("--peer-key-file", directory.resolve("member.key").toString())
+                .flag("--peer-trusted-ca-file", directory.resolve("ca.crt").toString());
         try (Node node = spec.launch()) {
             wrong.forEach((url, reason) -> node.log()
-                    .awaitLine(line -> line.contains(url) && line.contains(reason), PATIENCE, url + ": " + reason));
+                    .awaitLine(line -> line.contains(url) && line.contains(reason), TIMEOUT, url + ": " + reason));
         }
     }
 }

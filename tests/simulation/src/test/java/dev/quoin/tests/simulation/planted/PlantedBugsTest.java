@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * is meant for it, and nothing in a clean copy.
  */
 class PlantedBugsTest {
-    private static final int MOST_SEEDS = 500;
+    private static final int MAX_SEEDS = 500;
     private static final int CLEAN_SEEDS = 10;
 
     private final Compiler compiler = new Compiler();
@@ -157,7 +157,7 @@ class PlantedBugsTest {
 
     @Test
     void nothingIsFoundInCleanCopy() {
-        MemberFactory members = Infested.members(java.util.Map.of());
+        MemberFactory members = BuggyMembers.members(java.util.Map.of());
         for (long seed = 1; seed <= CLEAN_SEEDS; seed++) {
             assertThat(ClusterRun.run(seed, members, 0).violation()).isNull();
         }
@@ -169,10 +169,10 @@ class PlantedBugsTest {
 
     /** @param named text that the first line of the violation must contain */
     private void find(PlantedBug bug, Scenario scenario, String named) {
-        MemberFactory members = Infested.members(compiler.compile(bug));
+        MemberFactory members = BuggyMembers.members(compiler.compile(bug));
         long[] seeds = LongStream.iterate(1, seed -> seed + 1)
                 .filter(seed -> Scenario.of(seed) == scenario)
-                .limit(MOST_SEEDS)
+                .limit(MAX_SEEDS)
                 .toArray();
         for (int i = 0; i < seeds.length; i++) {
             long seed = seeds[i];
@@ -186,6 +186,6 @@ class PlantedBugsTest {
                 return;
             }
         }
-        throw new AssertionError(bug + ": not found in " + MOST_SEEDS + " seeds");
+        throw new AssertionError(bug + ": not found in " + MAX_SEEDS + " seeds");
     }
 }

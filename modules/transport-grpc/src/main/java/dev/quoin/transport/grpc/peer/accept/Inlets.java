@@ -2,7 +2,7 @@ package dev.quoin.transport.grpc.peer.accept;
 
 import dev.quoin.api.peer.PeerHandler;
 import dev.quoin.api.peer.PeerTransport.Lane;
-import dev.quoin.transport.grpc.peer.stream.PeerFigures;
+import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import io.netty.channel.Channel;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -13,13 +13,13 @@ import java.util.concurrent.atomic.LongAdder;
  */
 final class Inlets {
     private final PeerHandler handler;
-    private final PeerFigures figures;
+    private final PeerMetrics metrics;
     private final ConcurrentHashMap<Key, Inlet> current = new ConcurrentHashMap<>();
 
     private record Key(long from, Lane lane) {}
 
-    Inlets(PeerHandler handler, PeerFigures figures) {
-        this.figures = figures;
+    Inlets(PeerHandler handler, PeerMetrics metrics) {
+        this.metrics = metrics;
         this.handler = handler;
     }
 
@@ -52,7 +52,7 @@ final class Inlets {
         private Inlet(Key key, Channel stream) {
             this.key = key;
             this.stream = stream;
-            this.bytes = figures.received(key.from);
+            this.bytes = metrics.received(key.from);
         }
 
         synchronized void received(byte[] message) {

@@ -41,7 +41,7 @@ public final class PeerGate {
     /** Returns the reason for refusing a message or snapshot stream, or null to accept it. */
     Grpc.@Nullable Ending check(Hello hello, String address) {
         Grpc.Ending why = refusal(hello);
-        return tell(hello, address, why);
+        return logRefusal(hello, address, why);
     }
 
     /**
@@ -50,7 +50,7 @@ public final class PeerGate {
     Grpc.@Nullable Ending checkCall(Hello hello, String address) {
         boolean foreign = hello.clusterId() != 0 && hello.clusterId() != identity.clusterId();
         Grpc.Ending why = hello.version() > Hello.VERSION ? version(hello) : foreign ? cluster(hello) : null;
-        return tell(hello, address, why);
+        return logRefusal(hello, address, why);
     }
 
     private Grpc.@Nullable Ending refusal(Hello hello) {
@@ -90,7 +90,7 @@ public final class PeerGate {
         return new Grpc.Ending(Grpc.Ending.FAILED_PRECONDITION, why, "");
     }
 
-    private Grpc.@Nullable Ending tell(Hello hello, String address, Grpc.@Nullable Ending why) {
+    private Grpc.@Nullable Ending logRefusal(Hello hello, String address, Grpc.@Nullable Ending why) {
         String who = Long.toHexString(hello.from()) + " " + Long.toHexString(hello.clusterId());
         if (why == null) {
             refused.remove(who);

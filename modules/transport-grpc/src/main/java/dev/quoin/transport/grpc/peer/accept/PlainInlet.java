@@ -11,7 +11,7 @@ final class PlainInlet extends PlainEnd {
     private final AcceptedStream.Purpose purpose;
     private final Marker marker = new Marker();
     private boolean left;
-    private boolean asked;
+    private boolean pinged;
 
     PlainInlet(AcceptedStream.Purpose purpose, Reception reception) {
         super(reception.maxMessageBytes(), reception.settings().idleTimeout());
@@ -46,25 +46,25 @@ final class PlainInlet extends PlainEnd {
         if (flag != PING) {
             throw new IOException("received a compressed or malformed message");
         }
-        asked = true;
+        pinged = true;
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        answer(context);
+        acknowledgePings(context);
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        answer(context);
+        acknowledgePings(context);
         context.fireChannelWritabilityChanged();
     }
 
     /** Sends one acknowledgment for all pings of a read, and none while the channel is unwritable. */
-    private void answer(ChannelHandlerContext context) {
-        if (asked && context.channel().isWritable()) {
-            asked = false;
-            context.writeAndFlush(empty(context, ANSWER));
+    private void acknowledgePings(ChannelHandlerContext context) {
+        if (pinged && context.channel().isWritable()) {
+            pinged = false;
+            context.writeAndFlush(empty(context, PING_ACK));
         }
     }
 

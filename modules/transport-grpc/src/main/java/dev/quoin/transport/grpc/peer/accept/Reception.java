@@ -6,7 +6,7 @@ import dev.quoin.api.peer.PeerHandler;
 import dev.quoin.transport.grpc.peer.stream.Grpc;
 import dev.quoin.transport.grpc.peer.stream.Grpc.Ending;
 import dev.quoin.transport.grpc.peer.stream.Hello;
-import dev.quoin.transport.grpc.peer.stream.PeerFigures;
+import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import dev.quoin.transport.grpc.peer.stream.PeerSettings;
 import dev.quoin.transport.grpc.peer.stream.SnapshotIntake;
 import io.netty.channel.Channel;
@@ -22,28 +22,28 @@ public final class Reception {
     private final PeerGate gate;
     private final Inlets inlets;
     private final IncomingSnapshots snapshots;
-    private final Strangers strangers;
+    private final UnknownMemberListener unknownMembers;
     private final PeerSettings settings;
     private final int maxMessageBytes;
 
     /** Notified of every member that opens a message stream. */
-    public interface Strangers {
+    public interface UnknownMemberListener {
         void onUnknownMember(long member, List<URI> urls);
     }
 
     public Reception(
             PeerHandler handler,
             PeerGate gate,
-            Strangers strangers,
+            UnknownMemberListener unknownMembers,
             PeerSettings settings,
             int maxMessageBytes,
-            PeerFigures figures,
+            PeerMetrics metrics,
             SnapshotIntake intake) {
         this.settings = settings;
         this.handler = handler;
         this.gate = gate;
-        this.strangers = strangers;
-        this.inlets = new Inlets(handler, figures);
+        this.unknownMembers = unknownMembers;
+        this.inlets = new Inlets(handler, metrics);
         this.snapshots = new IncomingSnapshots(handler, intake);
         this.maxMessageBytes = maxMessageBytes;
     }
@@ -86,7 +86,7 @@ public final class Reception {
         }
         Channel whole = leavesHttp2(hello) ? stream.parent() : stream;
         Inlets.Inlet inlet = inlets.open(hello.from(), hello.lane(), whole);
-        strangers.onUnknownMember(hello.from(), hello.urls());
+        unknownMembers.onUnknownMember(hello.from(), hello.urls());
         return new AcceptedStream.Purpose() {
             @Override
             public void message(byte[] message) {
@@ -125,8 +125,8 @@ public final class Reception {
             asked = true;
             handler.called(method, request, new Completion<>() {
                 @Override
-                public void done(byte[] answer) {
-                    stream.write(new DefaultHttp2DataFrame(Grpc.frame(stream.alloc(), answer)));
+                public void done(byte[] response) {
+                    stream.write(new DefaultHttp2DataFrame(Grpc.frame(stream.alloc(), response)));
                     AcceptedStream.finish(stream, Ending.OK, true);
                 }
 

@@ -34,7 +34,7 @@ abstract class ClientStream extends StreamEnd {
     }
 
     /** Called when the peer accepts the stream, with its response headers. */
-    abstract void accepted(Channel stream, Http2Headers answer);
+    abstract void accepted(Channel stream, Http2Headers response);
 
     /** Called when the peer ends or refuses the stream. */
     abstract void ended(Grpc.Ending ending);

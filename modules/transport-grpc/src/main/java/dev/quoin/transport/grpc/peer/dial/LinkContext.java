@@ -3,7 +3,7 @@ package dev.quoin.transport.grpc.peer.dial;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerHandler;
-import dev.quoin.transport.grpc.peer.stream.PeerFigures;
+import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import dev.quoin.transport.grpc.peer.stream.PeerSettings;
 import java.net.URI;
 import java.util.List;
@@ -25,7 +25,7 @@ public record LinkContext(
         RandomGenerator random,
         int maxMessageBytes,
         PeerHandler handler,
-        PeerFigures figures) {
+        PeerMetrics metrics) {
     /** Returns a random factor between 0.5 and 1. */
     public double jitter() {
         synchronized (random) {

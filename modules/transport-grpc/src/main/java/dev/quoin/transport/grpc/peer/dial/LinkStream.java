@@ -22,8 +22,8 @@ final class LinkStream extends ClientStream {
     }
 
     @Override
-    void accepted(Channel stream, Http2Headers answer) {
-        if (Grpc.isPlain(answer)) {
+    void accepted(Channel stream, Http2Headers response) {
+        if (Grpc.isPlain(response)) {
             // The switch to plain framing ends this stream, which is not a failure.
             end();
             link.leaveHttp2(url(), stream.parent());

@@ -75,7 +75,7 @@ final class PeerLink {
             return false;
         }
         if (!queue.offer(message)) {
-            peer.figures().failures().increment();
+            peer.metrics().failures().increment();
             if (dropping.compareAndSet(false, true)) {
                 peer.dropping(lane);
             }
@@ -104,7 +104,7 @@ final class PeerLink {
             if (next == null) {
                 break;
             }
-            peer.figures().bytes().add(next.readableBytes());
+            peer.metrics().bytes().add(next.readableBytes());
             open.write(open instanceof Http2StreamChannel ? new DefaultHttp2DataFrame(next) : next);
             wrote = true;
         }
@@ -120,7 +120,7 @@ final class PeerLink {
         if (closed) {
             return;
         }
-        if (peer.other().isSpoken()) {
+        if (peer.other().isInUse()) {
             loop.schedule(this::dial, REST, TimeUnit.NANOSECONDS);
             return;
         }
@@ -142,7 +142,7 @@ final class PeerLink {
         }
         connection = channel;
         if (lane == Lane.URGENT) {
-            RoundTrips.measure(channel, peer.figures().roundTrips());
+            RoundTrips.measure(channel, peer.metrics().roundTrips());
         }
         LinkStream handler = new LinkStream(this, url, shared.maxMessageBytes());
         Hello hello = Hello.of(
@@ -156,7 +156,7 @@ final class PeerLink {
                         this,
                         url,
                         shared.settings().idleTimeout(),
-                        lane == Lane.URGENT ? peer.figures().roundTrips() : null)
+                        lane == Lane.URGENT ? peer.metrics().roundTrips() : null)
                 .takeOver(left);
     }
 
@@ -212,7 +212,7 @@ final class PeerLink {
             peer.failed(lane, url, why);
         }
         if (wasOpen) {
-            peer.figures().failures().increment();
+            peer.metrics().failures().increment();
             attempts = 0;
             plain = shared.settings().plain();
         }

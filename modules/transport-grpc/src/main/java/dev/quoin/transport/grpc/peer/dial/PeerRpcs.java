@@ -95,7 +95,7 @@ public final class PeerRpcs {
     private final class PeerRpc extends ClientStream {
         private final byte[] request;
         private final Completion<byte[]> done;
-        private byte @Nullable [] answer;
+        private byte @Nullable [] response;
         private java.util.concurrent.@Nullable ScheduledFuture<?> timer;
         private @Nullable Channel stream;
         private boolean over;
@@ -116,12 +116,12 @@ public final class PeerRpcs {
 
         @Override
         protected void message(ChannelHandlerContext context, byte[] message) {
-            answer = message;
+            response = message;
         }
 
         @Override
         void ended(Grpc.Ending ending) {
-            byte[] said = answer;
+            byte[] said = response;
             if (ending.code() == 0 && said != null) {
                 finish(() -> done.done(said));
             } else {

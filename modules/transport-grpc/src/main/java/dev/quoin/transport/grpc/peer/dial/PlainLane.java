@@ -19,8 +19,8 @@ final class PlainLane extends PlainEnd {
     private final Meters.@Nullable Histogram roundTrips;
     private @Nullable ChannelHandlerContext context;
     private boolean open;
-    private boolean asked;
-    private long askedAt;
+    private boolean pingPending;
+    private long pingSentAt;
 
     /**
      * Creates the handler for a link.
@@ -43,21 +43,21 @@ final class PlainLane extends PlainEnd {
     /** Sends a ping unless one is outstanding. Its acknowledgment is the only inbound traffic. */
     @Override
     protected void tick(ChannelHandlerContext lane) {
-        if (!asked) {
-            asked = true;
-            askedAt = System.nanoTime();
+        if (!pingPending) {
+            pingPending = true;
+            pingSentAt = System.nanoTime();
             lane.writeAndFlush(empty(lane, PING));
         }
     }
 
     @Override
     public void signal(int flag) throws IOException {
-        if (flag != ANSWER || !asked || context == null) {
+        if (flag != PING_ACK || !pingPending || context == null) {
             throw new IOException("unexpected ping acknowledgment");
         }
-        asked = false;
+        pingPending = false;
         if (roundTrips != null) {
-            roundTrips.observeNanos(System.nanoTime() - askedAt);
+            roundTrips.observeNanos(System.nanoTime() - pingSentAt);
         }
         if (!open) {
             open = true;

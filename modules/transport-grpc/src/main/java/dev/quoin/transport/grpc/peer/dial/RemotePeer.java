@@ -1,7 +1,7 @@
 package dev.quoin.transport.grpc.peer.dial;
 
 import dev.quoin.api.peer.PeerTransport.Lane;
-import dev.quoin.transport.grpc.peer.stream.PeerFigures;
+import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import io.netty.channel.EventLoop;
 import java.net.URI;
 import java.util.EnumMap;
@@ -20,14 +20,14 @@ public final class RemotePeer {
 
     private final LinkContext shared;
     private final long id;
-    private final OtherLanguage other;
+    private final AlternativeProtocol other;
     private final Map<Lane, PeerLink> links = new EnumMap<>(Lane.class);
     private final Set<Lane> open = EnumSet.noneOf(Lane.class);
     private List<URI> urls;
-    private String told = "";
+    private String lastReported = "";
     private boolean active;
     private volatile boolean closed;
-    private final PeerFigures.Outbound figures;
+    private final PeerMetrics.Outbound metrics;
     private long activeSince;
 
     /**
@@ -36,13 +36,13 @@ public final class RemotePeer {
      * @param other the alternative protocol by which the member may be reached
      */
     public RemotePeer(
-            LinkContext shared, long id, List<URI> urls, Function<Lane, EventLoop> loops, OtherLanguage other) {
+            LinkContext shared, long id, List<URI> urls, Function<Lane, EventLoop> loops, AlternativeProtocol other) {
         this.shared = shared;
         this.id = id;
         this.other = other;
         this.urls = List.copyOf(urls);
-        this.figures =
-                shared.figures().outbound(id, () -> !closed, () -> activeNanos() >= 0 || other.activeNanos() >= 0);
+        this.metrics =
+                shared.metrics().outbound(id, () -> !closed, () -> activeNanos() >= 0 || other.activeNanos() >= 0);
         for (Lane lane : Lane.values()) {
             links.put(lane, new PeerLink(shared, this, lane, loops.apply(lane), this.urls));
         }
@@ -56,12 +56,12 @@ public final class RemotePeer {
         links.values().forEach(PeerLink::start);
     }
 
-    OtherLanguage other() {
+    AlternativeProtocol other() {
         return other;
     }
 
-    public PeerFigures.Outbound figures() {
-        return figures;
+    public PeerMetrics.Outbound metrics() {
+        return metrics;
     }
 
     long id() {
@@ -96,7 +96,7 @@ public final class RemotePeer {
         if (!active && open.size() == Lane.values().length) {
             active = true;
             activeSince = shared.clock().nanoTime();
-            told = "";
+            lastReported = "";
             LOG.atInfo()
                     .addKeyValue("remote-peer-id", Long.toHexString(id))
                     .addKeyValue("url", url)
@@ -112,8 +112,8 @@ public final class RemotePeer {
             active = false;
             // Ignore numbers, such as ports, when checking whether the error has changed.
             String news = why.replaceAll("[0-9]+", "#");
-            if (lost || !news.equals(told)) {
-                told = news;
+            if (lost || !news.equals(lastReported)) {
+                lastReported = news;
                 LOG.atWarn()
                         .addKeyValue("remote-peer-id", Long.toHexString(id))
                         .addKeyValue("url", url)
@@ -122,7 +122,7 @@ public final class RemotePeer {
             }
         }
         if (lost) {
-            figures.losses().increment();
+            metrics.losses().increment();
             shared.handler().unreachable(id);
         }
     }

@@ -31,7 +31,7 @@ public final class SnapshotSender implements Runnable {
     /** A receiver that accepts no data for this long is considered dead. */
     private static final long STALL_SECONDS = 30;
     /** The response timeout. The receiver makes the whole snapshot durable before it responds. */
-    private static final long ANSWER_SECONDS = 600;
+    private static final long RESPONSE_TIMEOUT_SECONDS = 600;
 
     private final LinkContext shared;
     private final RemotePeer peer;
@@ -39,7 +39,7 @@ public final class SnapshotSender implements Runnable {
     private final byte[] message;
     private final ReadableByteChannel source;
     private final Completion<Void> done;
-    private final Semaphore room = new Semaphore(PARTS_UNDER_WAY);
+    private final Semaphore permits = new Semaphore(PARTS_UNDER_WAY);
     private final CompletableFuture<Channel> accepted = new CompletableFuture<>();
     private final CompletableFuture<Grpc.Ending> ended = new CompletableFuture<>();
 
@@ -107,7 +107,7 @@ public final class SnapshotSender implements Runnable {
             part(stream, ByteBuffer.wrap(message));
             copy(open, stream);
             stream.writeAndFlush(new DefaultHttp2DataFrame(true));
-            Grpc.Ending ending = ended.get(ANSWER_SECONDS, TimeUnit.SECONDS);
+            Grpc.Ending ending = ended.get(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (ending.code() != 0) {
                 throw new IOException(ending.message());
             }
@@ -125,7 +125,7 @@ public final class SnapshotSender implements Runnable {
     }
 
     private void part(Channel stream, ByteBuffer part) throws IOException, InterruptedException, TimeoutException {
-        if (!room.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
+        if (!permits.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
             throw new TimeoutException();
         }
         // The end of the stream also releases a permit.
@@ -134,7 +134,7 @@ public final class SnapshotSender implements Runnable {
                     "the other member ended the snapshot: " + ended.join().message());
         }
         stream.writeAndFlush(new DefaultHttp2DataFrame(Grpc.frame(stream.alloc(), part)))
-                .addListener(written -> room.release());
+                .addListener(written -> permits.release());
     }
 
     private final class Stream extends ClientStream {
@@ -143,7 +143,7 @@ public final class SnapshotSender implements Runnable {
         }
 
         @Override
-        void accepted(Channel stream, Http2Headers answer) {
+        void accepted(Channel stream, Http2Headers response) {
             accepted.complete(stream);
         }
 
@@ -156,7 +156,7 @@ public final class SnapshotSender implements Runnable {
         void ended(Grpc.Ending ending) {
             accepted.completeExceptionally(new IOException(ending.message()));
             ended.complete(ending);
-            room.release();
+            permits.release();
         }
 
         @Override

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends individual HTTP requests to etcd members, and keeps a few idle connections to each. Owned by one event loop;
- * {@link #ask} may be called on any thread.
+ * {@link #sendRequest} may be called on any thread.
  */
 public final class EtcdClient {
     static final List<String> HTTP = List.of("http/1.1");
@@ -76,7 +76,7 @@ public final class EtcdClient {
     }
 
     /** Sends a request. The completion runs on the event loop. */
-    public void ask(URI url, PeerRequest request, Completion<PeerResponse> done) {
+    public void sendRequest(URI url, PeerRequest request, Completion<PeerResponse> done) {
         loop.execute(() -> begin(url, request, done));
     }
 
@@ -88,9 +88,9 @@ public final class EtcdClient {
         underWay++;
         Completion<PeerResponse> counted = new Completion<>() {
             @Override
-            public void done(PeerResponse answer) {
+            public void done(PeerResponse response) {
                 underWay--;
-                done.done(answer);
+                done.done(response);
             }
 
             @Override
@@ -102,7 +102,7 @@ public final class EtcdClient {
         };
         HttpLink known = known(new Pool(url, request));
         if (known != null) {
-            known.ask(encode(url, request), limitNanos, counted);
+            known.sendRequest(encode(url, request), limitNanos, counted);
         } else {
             dial(url, request, counted);
         }
@@ -123,7 +123,7 @@ public final class EtcdClient {
         Future<Channel> dialled = dialler.dial(url, loop, HTTP, channel -> link.install(channel, maxBytes));
         dialled.addListener(result -> {
             if (result.isSuccess()) {
-                link.ask(encode(url, request), limitNanos, done);
+                link.sendRequest(encode(url, request), limitNanos, done);
             } else {
                 done.failed(new ClusterException(Reason.IO, TlsFailure.text(result.cause())));
             }
@@ -143,7 +143,7 @@ public final class EtcdClient {
                 HttpMethod.valueOf(request.method()),
                 request.path(),
                 Unpooled.wrappedBuffer(request.body()));
-        EtcdGreeting.ask(encoded.headers(), identity, ownUrls);
+        EtcdGreeting.addRequestHeaders(encoded.headers(), identity, ownUrls);
         encoded.headers().set(HttpHeaderNames.HOST, Dialler.authority(url));
         encoded.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, request.body().length);
         if (!request.contentType().isEmpty()) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class EtcdGreeting {
     static final AsciiString FROM = AsciiString.cached("X-Server-From");
     static final AsciiString VERSION = AsciiString.cached("X-Server-Version");
-    static final AsciiString LEAST_VERSION = AsciiString.cached("X-Min-Cluster-Version");
+    static final AsciiString MIN_VERSION = AsciiString.cached("X-Min-Cluster-Version");
     static final AsciiString CLUSTER = AsciiString.cached("X-Etcd-Cluster-ID");
     static final AsciiString TO = AsciiString.cached("X-Raft-To");
     static final AsciiString URLS = AsciiString.cached("X-PeerURLs");
@@ -25,7 +25,7 @@ final class EtcdGreeting {
     /** The etcd version that Quoin reports to its peers. The stream protocol is unchanged since 3.5. */
     private static final String OWN_VERSION = "3.7.0";
 
-    private static final String OWN_LEAST = "3.0.0";
+    private static final String OWN_MIN_VERSION = "3.0.0";
     private static final Pattern MINOR = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\..*");
     private static final int MAJOR = 3;
     private static final int FIRST_KNOWN = 5;
@@ -34,10 +34,10 @@ final class EtcdGreeting {
     private EtcdGreeting() {}
 
     /** Adds the headers that every request carries. */
-    static void ask(HttpHeaders headers, MemberIdentity identity, List<URI> ownUrls) {
+    static void addRequestHeaders(HttpHeaders headers, MemberIdentity identity, List<URI> ownUrls) {
         headers.set(FROM, hex(identity.memberId()));
         headers.set(VERSION, OWN_VERSION);
-        headers.set(LEAST_VERSION, OWN_LEAST);
+        headers.set(MIN_VERSION, OWN_MIN_VERSION);
         headers.set(CLUSTER, hex(identity.clusterId()));
         headers.set(QUOIN, "1");
         if (!ownUrls.isEmpty()) {
@@ -46,7 +46,7 @@ final class EtcdGreeting {
     }
 
     /** Adds the headers that every response carries. */
-    static void answer(HttpHeaders headers, MemberIdentity identity) {
+    static void addResponseHeaders(HttpHeaders headers, MemberIdentity identity) {
         headers.set(VERSION, OWN_VERSION);
         headers.set(CLUSTER, hex(identity.clusterId()));
         headers.set(QUOIN, "1");

@@ -6,8 +6,8 @@ import dev.quoin.api.peer.PeerLanguage;
 import dev.quoin.api.peer.PeerRequest;
 import dev.quoin.api.peer.PeerResponse;
 import dev.quoin.transport.grpc.peer.dial.LinkContext;
-import dev.quoin.transport.grpc.peer.dial.OtherLanguage;
-import dev.quoin.transport.grpc.peer.stream.PeerFigures;
+import dev.quoin.transport.grpc.peer.dial.AlternativeProtocol;
+import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.net.URI;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * its URLs fail the Quoin handshake and serve etcd's probing endpoint. This is checked again whenever a stream ends,
  * because the member may restart as Quoin. Thread-safe.
  */
-public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner {
+public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdPeer.class);
     private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(1);
@@ -48,21 +48,21 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
     private final Inlet appendsIn;
     private final AtomicInteger posts = new AtomicInteger();
     private volatile List<URI> urls;
-    private volatile PeerFigures.@Nullable Outbound figures;
-    private volatile boolean spoken;
+    private volatile PeerMetrics.@Nullable Outbound metrics;
+    private volatile boolean inUse;
     private volatile boolean closed;
     private final AtomicInteger turn = new AtomicInteger();
     private boolean probing;
     private int attempts;
     private long activeSince = -1;
-    private String told = "";
+    private String lastLogged = "";
 
     /**
      * Creates the state for a member whose protocol is not known yet.
      *
      * @param urgent the event loop for messages
      * @param bulk the event loop for entries
-     * @param found runs when the member is recognized as etcd, before {@link #isSpoken} returns true
+     * @param found runs when the member is recognized as etcd, before {@link #isInUse} returns true
      */
     public EtcdPeer(
             LinkContext shared,
@@ -85,8 +85,8 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
     }
 
     /** Sets the metrics that count outbound traffic. */
-    public void measure(PeerFigures.Outbound known) {
-        figures = known;
+    public void measure(PeerMetrics.Outbound known) {
+        metrics = known;
     }
 
     public void setUrls(List<URI> now) {
@@ -94,8 +94,8 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
     }
 
     @Override
-    public boolean isSpoken() {
-        return spoken;
+    public boolean isInUse() {
+        return inUse;
     }
 
     @Override
@@ -115,9 +115,9 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
     }
 
     private void speak() {
-        if (!spoken && !closed) {
+        if (!inUse && !closed) {
             found.run();
-            spoken = true;
+            inUse = true;
             LOG.atInfo()
                     .addKeyValue("remote-peer-id", Long.toHexString(id))
                     .addKeyValue("url", url())
@@ -127,7 +127,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
     }
 
     private void dial() {
-        if (spoken && !closed) {
+        if (inUse && !closed) {
             messagesIn.dial(url());
             appendsIn.dial(url());
         }
@@ -144,31 +144,31 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
             return;
         }
         probing = true;
-        client.ask(url(), PROBE, new Completion<>() {
+        client.sendRequest(url(), PROBE, new Completion<>() {
             @Override
             public void done(PeerResponse page) {
                 probing = false;
-                answered(page.status() == OK && page.header("x-quoin").isEmpty());
+                responded(page.status() == OK && page.header("x-quoin").isEmpty());
             }
 
             @Override
             public void failed(ClusterException cause) {
                 probing = false;
                 turn.incrementAndGet();
-                if (spoken) {
-                    tell(String.valueOf(cause.getMessage()));
+                if (inUse) {
+                    logOnce(String.valueOf(cause.getMessage()));
                     later();
                 }
             }
         });
     }
 
-    private void answered(boolean etcd) {
+    private void responded(boolean etcd) {
         if (etcd) {
             attempts = 0;
             speak();
-        } else if (spoken) {
-            spoken = false;
+        } else if (inUse) {
+            inUse = false;
             LOG.atInfo()
                     .addKeyValue("remote-peer-id", Long.toHexString(id))
                     .addKeyValue("url", url())
@@ -187,7 +187,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
      * if no stream is open. Returns false if the message was dropped.
      */
     public boolean send(List<byte[]> message) {
-        if (!spoken) {
+        if (!inUse) {
             return false;
         }
         byte[] first = message.getFirst();
@@ -204,14 +204,14 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
             return false;
         }
         byte[] body = joined(message);
-        client.ask(url(), PeerRequest.post("/raft", "application/protobuf", body), new Completion<>() {
+        client.sendRequest(url(), PeerRequest.post("/raft", "application/protobuf", body), new Completion<>() {
             @Override
-            public void done(PeerResponse answer) {
+            public void done(PeerResponse response) {
                 posts.decrementAndGet();
-                if (answer.status() == NO_CONTENT) {
+                if (response.status() == NO_CONTENT) {
                     sent(body.length);
                 } else {
-                    refused(answer);
+                    refused(response);
                 }
             }
 
@@ -236,13 +236,13 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
         return joined;
     }
 
-    private void refused(PeerResponse answer) {
-        String why = new String(answer.body(), StandardCharsets.UTF_8).strip();
-        if (answer.status() == FORBIDDEN && why.toLowerCase(Locale.ROOT).contains("removed")) {
+    private void refused(PeerResponse response) {
+        String why = new String(response.body(), StandardCharsets.UTF_8).strip();
+        if (response.status() == FORBIDDEN && why.toLowerCase(Locale.ROOT).contains("removed")) {
             removed();
         }
         dropped();
-        tell("refused a message: " + answer.status() + " " + why);
+        logOnce("refused a message: " + response.status() + " " + why);
     }
 
     @Override
@@ -253,7 +253,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
             lost = !all && activeSince >= 0;
             if (all && activeSince < 0) {
                 activeSince = shared.clock().nanoTime();
-                told = "";
+                lastLogged = "";
                 LOG.atInfo()
                         .addKeyValue("remote-peer-id", Long.toHexString(id))
                         .addKeyValue("url", url())
@@ -264,7 +264,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
             }
         }
         if (lost) {
-            PeerFigures.Outbound known = figures;
+            PeerMetrics.Outbound known = metrics;
             if (known != null) {
                 known.losses().increment();
             }
@@ -282,7 +282,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
         if (closed) {
             return;
         }
-        shared.figures().received(id).add(message.length);
+        shared.metrics().received(id).add(message.length);
         shared.handler().received(id, PeerLanguage.ETCD, message);
     }
 
@@ -294,18 +294,18 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
     @Override
     public void ended(Inlet inlet, String why) {
         changed();
-        if (spoken && !closed) {
-            tell(why);
+        if (inUse && !closed) {
+            logOnce(why);
             turn.incrementAndGet();
             loop.execute(this::later);
         }
     }
 
     /** Logs an error once, until it changes. Numbers, which vary between attempts, do not count as a change. */
-    private synchronized void tell(String why) {
+    private synchronized void logOnce(String why) {
         String news = why.replaceAll("[0-9]+", "#");
-        if (!news.equals(told)) {
-            told = news;
+        if (!news.equals(lastLogged)) {
+            lastLogged = news;
             LOG.atWarn()
                     .addKeyValue("remote-peer-id", Long.toHexString(id))
                     .addKeyValue("url", url())
@@ -316,7 +316,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
 
     @Override
     public void sent(long bytes) {
-        PeerFigures.Outbound known = figures;
+        PeerMetrics.Outbound known = metrics;
         if (known != null) {
             known.bytes().add(bytes);
         }
@@ -324,7 +324,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
 
     @Override
     public void dropped() {
-        PeerFigures.Outbound known = figures;
+        PeerMetrics.Outbound known = metrics;
         if (known != null) {
             known.failures().increment();
         }
@@ -343,7 +343,7 @@ public final class EtcdPeer implements OtherLanguage, Outlet.Owner, Inlet.Owner 
 
     public void close() {
         closed = true;
-        spoken = false;
+        inUse = false;
         closeStreams();
     }
 }

@@ -3,7 +3,7 @@ package dev.quoin.transport.grpc.peer.etcd;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerHandler;
 import dev.quoin.api.peer.PeerLanguage;
-import dev.quoin.transport.grpc.peer.stream.PeerFigures;
+import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import dev.quoin.transport.grpc.peer.stream.SnapshotIntake;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -27,7 +27,7 @@ public final class EtcdReception {
 
     private final PeerHandler handler;
     private final MemberIdentity identity;
-    private final PeerFigures figures;
+    private final PeerMetrics metrics;
     private final SnapshotIntake intake;
     private final int maxMessageBytes;
     private final Members members;
@@ -65,13 +65,13 @@ public final class EtcdReception {
     public EtcdReception(
             PeerHandler handler,
             MemberIdentity identity,
-            PeerFigures figures,
+            PeerMetrics metrics,
             SnapshotIntake intake,
             int maxMessageBytes,
             Members members) {
         this.handler = handler;
         this.identity = identity;
-        this.figures = figures;
+        this.metrics = metrics;
         this.intake = intake;
         this.maxMessageBytes = maxMessageBytes;
         this.members = members;
@@ -111,7 +111,7 @@ public final class EtcdReception {
         if (why == null && isOther(from)) {
             members.find(from, EtcdGreeting.urls(headers));
         }
-        return tell(from, headers, address, why);
+        return logRefusal(from, headers, address, why);
     }
 
     /**
@@ -133,14 +133,14 @@ public final class EtcdReception {
         if (why == null && peer == null) {
             why = Refusal.UNKNOWN;
         }
-        tell(from, headers, address, why);
+        logRefusal(from, headers, address, why);
         if (peer != null) {
             opened.accept(peer);
         }
         return why;
     }
 
-    private @Nullable Refusal tell(long from, HttpHeaders headers, String address, @Nullable Refusal why) {
+    private @Nullable Refusal logRefusal(long from, HttpHeaders headers, String address, @Nullable Refusal why) {
         if (why == null || why.equals(Refusal.NO_ETCD)) {
             refused.remove(from);
         } else if (refused.size() < MAX_REMEMBERED && !why.text.equals(refused.put(from, why.text))) {
@@ -158,7 +158,7 @@ public final class EtcdReception {
     /** Delivers a message that arrived in its own request. */
     void received(HttpHeaders headers, byte[] message) {
         long from = EtcdGreeting.id(headers.get(EtcdGreeting.FROM));
-        figures.received(from).add(message.length);
+        metrics.received(from).add(message.length);
         handler.received(from, PeerLanguage.ETCD, message);
     }
 

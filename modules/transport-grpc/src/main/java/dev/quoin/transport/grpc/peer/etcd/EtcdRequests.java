@@ -59,7 +59,7 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
             }
         } catch (IOException e) {
             broken();
-            answer(context.channel(), 400, String.valueOf(e.getMessage()), true);
+            response(context.channel(), 400, String.valueOf(e.getMessage()), true);
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -86,7 +86,7 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
     private void begin(ChannelHandlerContext context, HttpRequest head) throws IOException {
         Channel channel = context.channel();
         if (head.decoderResult().isFailure()) {
-            answer(channel, 400, "Bad Request", true);
+            response(channel, 400, "Bad Request", true);
             return;
         }
         String path = head.uri();
@@ -97,21 +97,21 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
             stream(channel, head, path.substring(APPEND_STREAM.length()), true);
         } else if (get && path.equals(PROBING)) {
             connection.established();
-            answer(channel, 200, "{\"OK\":true,\"Now\":\"" + Instant.now() + "\"}", false);
+            response(channel, 200, "{\"OK\":true,\"Now\":\"" + Instant.now() + "\"}", false);
         } else if (!get && (path.equals(MESSAGE) || path.equals(SNAPSHOT))) {
             message(channel, head, path.equals(SNAPSHOT));
         } else if (path.startsWith(MESSAGE)) {
-            answer(channel, 404, "404 page not found", false);
+            response(channel, 404, "404 page not found", false);
         } else {
             // Other endpoints need their own connection. Do not send 404, which etcd would take for an expired lease.
-            answer(channel, 421, "Misdirected Request", true);
+            response(channel, 421, "Misdirected Request", true);
         }
     }
 
     private void message(Channel channel, HttpRequest head, boolean snapshot) throws IOException {
         Refusal refusal = reception.checkMessage(head.headers(), connection.remoteAddress());
         if (refusal != null) {
-            body = new RefusedBody(last -> answer(channel, refusal.status(), refusal.text(), last));
+            body = new RefusedBody(last -> response(channel, refusal.status(), refusal.text(), last));
             return;
         }
         connection.established();
@@ -122,7 +122,7 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
         } else {
             body = new MessageBody(reception.maxMessageBytes(), whole -> {
                 reception.received(head.headers(), whole);
-                answer(channel, 204, "", false);
+                response(channel, 204, "", false);
             });
         }
     }
@@ -132,7 +132,7 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
         channel.eventLoop().execute(() -> {
             EtcdRequests requests = channel.pipeline().get(EtcdRequests.class);
             if (requests != null) {
-                requests.answer(
+                requests.response(
                         channel,
                         error == null ? 204 : 500,
                         error == null ? "" : "failed to save KV snapshot (" + error + ")",
@@ -148,7 +148,7 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
                 connection.remoteAddress(),
                 peer -> open(channel, peer, appends));
         if (refusal != null) {
-            answer(channel, refusal.status(), refusal.text(), false);
+            response(channel, refusal.status(), refusal.text(), false);
         }
     }
 
@@ -157,7 +157,7 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
         connection.established();
         streaming = true;
         HttpResponse accepted = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-        EtcdGreeting.answer(accepted.headers(), reception.identity());
+        EtcdGreeting.addResponseHeaders(accepted.headers(), reception.identity());
         accepted.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         channel.writeAndFlush(accepted);
         // Defer the removal, because these handlers are still running further up the call stack.
@@ -172,14 +172,14 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
         });
     }
 
-    private void answer(Channel channel, int status, String text, boolean last) {
+    private void response(Channel channel, int status, String text, boolean last) {
         if (streaming) {
             return;
         }
         ByteBuf content = ByteBufUtil.writeUtf8(channel.alloc(), text.isEmpty() ? "" : text + "\n");
         FullHttpResponse response =
                 new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), content);
-        EtcdGreeting.answer(response.headers(), reception.identity());
+        EtcdGreeting.addResponseHeaders(response.headers(), reception.identity());
         if (status != 204) {
             response.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, content.readableBytes());
             response.headers().set(HttpHeaderNames.CONTENT_TYPE, status == 200 ? JSON : TEXT);

@@ -41,11 +41,11 @@ import java.util.concurrent.TimeoutException;
 public final class EtcdSnapshotSender implements Runnable {
     private static final int PART_BYTES = 128 << 10;
     private static final int PARTS_UNDER_WAY = 8;
-    private static final int MAX_ANSWER = 64 << 10;
+    private static final int MAX_RESPONSE = 64 << 10;
     /** A receiver that accepts no data for this long is considered dead. */
     private static final long STALL_SECONDS = 30;
     /** The response timeout. The receiver makes the whole snapshot durable before it responds. */
-    private static final long ANSWER_SECONDS = 600;
+    private static final long RESPONSE_TIMEOUT_SECONDS = 600;
 
     private static final int NO_CONTENT = 204;
 
@@ -55,8 +55,8 @@ public final class EtcdSnapshotSender implements Runnable {
     private final byte[] message;
     private final ReadableByteChannel source;
     private final Completion<Void> done;
-    private final Semaphore room = new Semaphore(PARTS_UNDER_WAY);
-    private final CompletableFuture<String> answer = new CompletableFuture<>();
+    private final Semaphore permits = new Semaphore(PARTS_UNDER_WAY);
+    private final CompletableFuture<String> response = new CompletableFuture<>();
 
     public EtcdSnapshotSender(
             LinkContext shared,
@@ -111,7 +111,7 @@ public final class EtcdSnapshotSender implements Runnable {
                             .writeBytes(message));
             copy(open, connection);
             connection.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
-            String refusal = answer.get(ANSWER_SECONDS, TimeUnit.SECONDS);
+            String refusal = response.get(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (!refusal.isEmpty()) {
                 throw new IOException(refusal);
             }
@@ -122,7 +122,7 @@ public final class EtcdSnapshotSender implements Runnable {
 
     private HttpRequest head(URI url) {
         HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/raft/snapshot");
-        EtcdGreeting.ask(head.headers(), shared.identity(), shared.ownUrls());
+        EtcdGreeting.addRequestHeaders(head.headers(), shared.identity(), shared.ownUrls());
         head.headers().set(HttpHeaderNames.HOST, Dialler.authority(url));
         head.headers().set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_OCTET_STREAM);
         head.headers().set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
@@ -130,7 +130,7 @@ public final class EtcdSnapshotSender implements Runnable {
     }
 
     private void prepare(Channel connection) {
-        connection.pipeline().addLast(new HttpClientCodec(), new HttpObjectAggregator(MAX_ANSWER), new Answer());
+        connection.pipeline().addLast(new HttpClientCodec(), new HttpObjectAggregator(MAX_RESPONSE), new ResponseHandler());
     }
 
     private void copy(ReadableByteChannel open, Channel connection)
@@ -142,25 +142,25 @@ public final class EtcdSnapshotSender implements Runnable {
     }
 
     private void part(Channel connection, ByteBuf part) throws IOException, InterruptedException, TimeoutException {
-        if (!room.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
+        if (!permits.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
             part.release();
             throw new TimeoutException();
         }
         // The end of the request also releases a permit.
-        if (answer.isDone()) {
+        if (response.isDone()) {
             part.release();
-            throw new IOException("the other member ended the snapshot: " + answer.join());
+            throw new IOException("the other member ended the snapshot: " + response.join());
         }
         if (part.isReadable()) {
-            connection.writeAndFlush(new DefaultHttpContent(part)).addListener(written -> room.release());
+            connection.writeAndFlush(new DefaultHttpContent(part)).addListener(written -> permits.release());
         } else {
             part.release();
-            room.release();
+            permits.release();
         }
     }
 
     /** Receives the response, which may arrive before the request is complete. */
-    private final class Answer extends SimpleChannelInboundHandler<FullHttpResponse> {
+    private final class ResponseHandler extends SimpleChannelInboundHandler<FullHttpResponse> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) {
             boolean taken = response.status().code() == NO_CONTENT;
@@ -185,8 +185,8 @@ public final class EtcdSnapshotSender implements Runnable {
         }
 
         private void end(String refusal) {
-            if (answer.complete(refusal)) {
-                room.release();
+            if (response.complete(refusal)) {
+                permits.release();
             }
         }
     }

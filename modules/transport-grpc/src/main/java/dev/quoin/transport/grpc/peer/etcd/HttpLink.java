@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class HttpLink extends SimpleChannelInboundHandler<FullHttpResponse> {
     private final Consumer<HttpLink> idle;
     private @Nullable Channel channel;
-    private @Nullable Completion<PeerResponse> asked;
+    private @Nullable Completion<PeerResponse> pending;
     private @Nullable ScheduledFuture<?> timer;
 
     /**
@@ -54,17 +54,17 @@ final class HttpLink extends SimpleChannelInboundHandler<FullHttpResponse> {
     }
 
     boolean isUsable() {
-        return channel != null && channel.isActive() && asked == null;
+        return channel != null && channel.isActive() && pending == null;
     }
 
-    void ask(FullHttpRequest request, long nanos, Completion<PeerResponse> done) {
+    void sendRequest(FullHttpRequest request, long nanos, Completion<PeerResponse> done) {
         Channel open = channel;
         if (open == null) {
             request.release();
             done.failed(new ClusterException(Reason.IO, "not connected"));
             return;
         }
-        asked = done;
+        pending = done;
         timer = open.eventLoop().schedule(this::tooLate, nanos, TimeUnit.NANOSECONDS);
         open.writeAndFlush(request).addListener(written -> {
             if (!written.isSuccess()) {
@@ -88,8 +88,8 @@ final class HttpLink extends SimpleChannelInboundHandler<FullHttpResponse> {
     }
 
     private @Nullable Completion<PeerResponse> over() {
-        Completion<PeerResponse> waiting = asked;
-        asked = null;
+        Completion<PeerResponse> waiting = pending;
+        pending = null;
         if (timer != null) {
             timer.cancel(false);
             timer = null;

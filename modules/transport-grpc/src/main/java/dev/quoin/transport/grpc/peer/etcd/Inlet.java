@@ -85,7 +85,7 @@ final class Inlet {
             dialled.addListener(result -> {
                 dialling = false;
                 if (result.isSuccess()) {
-                    ask(dialled.getNow(), url);
+                    sendRequest(dialled.getNow(), url);
                 } else {
                     owner.ended(this, TlsFailure.text(result.cause()));
                 }
@@ -93,7 +93,7 @@ final class Inlet {
         });
     }
 
-    private void ask(Channel dialled, URI url) {
+    private void sendRequest(Channel dialled, URI url) {
         channel = dialled;
         dialled.writeAndFlush(request(url)).addListener(written -> {
             if (!written.isSuccess()) {
@@ -117,7 +117,7 @@ final class Inlet {
         String path = (appends ? APPENDS : MESSAGES)
                 + EtcdGreeting.hex(shared.identity().memberId());
         FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
-        EtcdGreeting.ask(request.headers(), shared.identity(), shared.ownUrls());
+        EtcdGreeting.addRequestHeaders(request.headers(), shared.identity(), shared.ownUrls());
         request.headers().set(HttpHeaderNames.HOST, Dialler.authority(url));
         request.headers().set(EtcdGreeting.TO, EtcdGreeting.hex(member));
         return request;

@@ -7,25 +7,25 @@ import java.util.function.Consumer;
 
 /** A request body that contains one message. */
 final class MessageBody implements RequestBody {
-    private final int most;
+    private final int max;
     private final Consumer<byte[]> whole;
     private final ByteBuf collected = Unpooled.buffer();
 
     /**
      * Creates an empty body.
      *
-     * @param most the maximum size in bytes
+     * @param max the maximum size in bytes
      * @param whole receives the complete message
      */
-    MessageBody(int most, Consumer<byte[]> whole) {
-        this.most = most;
+    MessageBody(int max, Consumer<byte[]> whole) {
+        this.max = max;
         this.whole = whole;
     }
 
     @Override
     public void take(ByteBuf bytes) throws IOException {
-        if (collected.readableBytes() + bytes.readableBytes() > most) {
-            throw new IOException("message is larger than " + most + " bytes");
+        if (collected.readableBytes() + bytes.readableBytes() > max) {
+            throw new IOException("message is larger than " + max + " bytes");
         }
         collected.writeBytes(bytes);
     }

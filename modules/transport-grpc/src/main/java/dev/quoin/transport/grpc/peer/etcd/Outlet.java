@@ -134,17 +134,17 @@ final class Outlet {
             if (!channel.isActive()) {
                 return;
             }
-            Stream former = current;
+            Stream previous = current;
             current = this;
-            if (former != null) {
-                former.channel.close();
+            if (previous != null) {
+                previous.channel.close();
             }
             alive = channel.eventLoop()
-                    .scheduleAtFixedRate(this::signOfLife, ALIVE_MILLIS, ALIVE_MILLIS, TimeUnit.MILLISECONDS);
+                    .scheduleAtFixedRate(this::linkHeartbeat, ALIVE_MILLIS, ALIVE_MILLIS, TimeUnit.MILLISECONDS);
             owner.changed();
         }
 
-        private void signOfLife() {
+        private void linkHeartbeat() {
             ByteBuf sign = channel.alloc().buffer(Long.BYTES + ALIVE.length);
             if (appends) {
                 sign.writeByte(0);

@@ -7,14 +7,14 @@ import io.netty.buffer.ByteBuf;
  * response.
  */
 final class RefusedBody implements RequestBody {
-    private static final long MOST = 256 << 10;
+    private static final long MAX_BYTES = 256 << 10;
 
-    private final Answer answer;
-    private long left = MOST;
+    private final Responder responder;
+    private long left = MAX_BYTES;
 
     /** Sends the response. Called once. */
     @FunctionalInterface
-    interface Answer {
+    interface Responder {
         /**
          * Sends the refusal.
          *
@@ -23,8 +23,8 @@ final class RefusedBody implements RequestBody {
         void send(boolean last);
     }
 
-    RefusedBody(Answer answer) {
-        this.answer = answer;
+    RefusedBody(Responder responder) {
+        this.responder = responder;
     }
 
     @Override
@@ -32,14 +32,14 @@ final class RefusedBody implements RequestBody {
         boolean before = left >= 0;
         left -= bytes.readableBytes();
         if (before && left < 0) {
-            answer.send(true);
+            responder.send(true);
         }
     }
 
     @Override
     public void end() {
         if (left >= 0) {
-            answer.send(false);
+            responder.send(false);
         }
     }
 }

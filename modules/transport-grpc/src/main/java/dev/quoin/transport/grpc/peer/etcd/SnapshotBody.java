@@ -9,18 +9,18 @@ import java.io.IOException;
 /** A request body with a snapshot: the message length, the message, and then the database. */
 final class SnapshotBody implements RequestBody {
     private final SnapshotIntake.Transfer transfer;
-    private final int most;
+    private final int max;
     private final ByteBuf head = Unpooled.buffer();
     private boolean begun;
 
     /**
      * Creates an empty body.
      *
-     * @param most the maximum message size in bytes
+     * @param max the maximum message size in bytes
      */
-    SnapshotBody(SnapshotIntake.Transfer transfer, int most) {
+    SnapshotBody(SnapshotIntake.Transfer transfer, int max) {
         this.transfer = transfer;
-        this.most = most;
+        this.max = max;
     }
 
     @Override
@@ -34,7 +34,7 @@ final class SnapshotBody implements RequestBody {
             return;
         }
         long length = head.getLong(head.readerIndex());
-        if (length <= 0 || length > most) {
+        if (length <= 0 || length > max) {
             throw new IOException("snapshot message has an invalid size of " + Long.toUnsignedString(length) + " bytes");
         }
         if (head.readableBytes() >= Long.BYTES + length) {

@@ -33,7 +33,7 @@ final class StreamMessages extends ByteToMessageDecoder {
     private final boolean appends;
     private final long from;
     private final long to;
-    private final long most;
+    private final long max;
     private long term;
     private long index;
 
@@ -46,7 +46,7 @@ final class StreamMessages extends ByteToMessageDecoder {
         this.appends = appends;
         this.from = from;
         this.to = to;
-        this.most = (long) maxMessageBytes + AROUND;
+        this.max = (long) maxMessageBytes + AROUND;
     }
 
     @Override
@@ -67,7 +67,7 @@ final class StreamMessages extends ByteToMessageDecoder {
 
     private long length(ByteBuf in, int at) {
         long length = in.getLong(at);
-        if (length < 0 || length > most) {
+        if (length < 0 || length > max) {
             throw new CorruptedFrameException("invalid message size of " + Long.toUnsignedString(length) + " bytes");
         }
         return length;
@@ -86,13 +86,13 @@ final class StreamMessages extends ByteToMessageDecoder {
         if (appends) {
             follow(Unpooled.wrappedBuffer(message));
         }
-        if (!isSignOfLife(message)) {
+        if (!isLinkHeartbeat(message)) {
             out.add(message);
         }
     }
 
     /** Returns true for a link heartbeat, which has no sender or recipient. */
-    private static boolean isSignOfLife(byte[] message) {
+    private static boolean isLinkHeartbeat(byte[] message) {
         ByteBuf in = Unpooled.wrappedBuffer(message);
         while (in.isReadable()) {
             long tag = Fields.varint(in);
@@ -135,8 +135,8 @@ final class StreamMessages extends ByteToMessageDecoder {
                 return;
             }
             size += length(in, at);
-            if (size > most) {
-                throw new CorruptedFrameException("append message is larger than " + most + " bytes");
+            if (size > max) {
+                throw new CorruptedFrameException("append message is larger than " + max + " bytes");
             }
             at += Long.BYTES + (int) in.getLong(at);
         }

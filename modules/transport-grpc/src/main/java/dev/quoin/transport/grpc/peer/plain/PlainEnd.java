@@ -26,9 +26,9 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
     /** Flag values that take the place of gRPC's compression flag. */
     protected static final int PING = 2;
 
-    protected static final int ANSWER = 3;
+    protected static final int PING_ACK = 3;
 
-    private static final int LOOKS_A_TIMEOUT = 3;
+    private static final int CHECKS_PER_TIMEOUT = 3;
 
     private final MessageAssembler assembler;
     private final long idleNanos;
@@ -88,10 +88,10 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
         }
         alone = true;
         begun(context);
-        look(context);
+        checkIdle(context);
     }
 
-    private void look(ChannelHandlerContext context) {
+    private void checkIdle(ChannelHandlerContext context) {
         long silent = System.nanoTime() - heard;
         if (silent >= idleNanos) {
             end("no data received for " + TimeUnit.NANOSECONDS.toMillis(idleNanos) + " ms");
@@ -100,8 +100,8 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
             return;
         }
         tick(context);
-        long pause = Math.min(idleNanos / LOOKS_A_TIMEOUT, idleNanos - silent);
-        next = context.executor().schedule(() -> look(context), pause, TimeUnit.NANOSECONDS);
+        long pause = Math.min(idleNanos / CHECKS_PER_TIMEOUT, idleNanos - silent);
+        next = context.executor().schedule(() -> checkIdle(context), pause, TimeUnit.NANOSECONDS);
     }
 
     /** Returns an empty message with a flag. */

@@ -45,12 +45,12 @@ public final class MessageAssembler {
      *
      * @throws IOException if the input is malformed
      */
-    public void add(ByteBuf piece, Sink whole) throws IOException {
-        while (piece.isReadable()) {
+    public void add(ByteBuf chunk, Sink whole) throws IOException {
+        while (chunk.isReadable()) {
             if (message == null) {
-                readPrefix(piece, whole);
+                readPrefix(chunk, whole);
             } else {
-                fill(message, piece);
+                fill(message, chunk);
             }
             if (message != null && filled == message.length) {
                 byte[] done = message;
@@ -65,14 +65,14 @@ public final class MessageAssembler {
         return prefixRead > 0 || message != null;
     }
 
-    private void readPrefix(ByteBuf piece, Sink whole) throws IOException {
-        if (prefixRead == 0 && piece.readableBytes() >= Grpc.PREFIX_BYTES) {
-            flag = piece.readUnsignedByte();
-            length = piece.readInt();
+    private void readPrefix(ByteBuf chunk, Sink whole) throws IOException {
+        if (prefixRead == 0 && chunk.readableBytes() >= Grpc.PREFIX_BYTES) {
+            flag = chunk.readUnsignedByte();
+            length = chunk.readInt();
             begin(whole);
             return;
         }
-        int next = piece.readUnsignedByte();
+        int next = chunk.readUnsignedByte();
         if (prefixRead == 0) {
             flag = next;
             length = 0;
@@ -101,9 +101,9 @@ public final class MessageAssembler {
         filled = 0;
     }
 
-    private void fill(byte[] into, ByteBuf piece) {
-        int some = Math.min(piece.readableBytes(), into.length - filled);
-        piece.readBytes(into, filled, some);
+    private void fill(byte[] into, ByteBuf chunk) {
+        int some = Math.min(chunk.readableBytes(), into.length - filled);
+        chunk.readBytes(into, filled, some);
         filled += some;
     }
 }

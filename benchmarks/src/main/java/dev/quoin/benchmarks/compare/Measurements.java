@@ -1,0 +1,90 @@
+package dev.quoin.benchmarks.compare;
+
+import dev.quoin.benchmarks.profile.CpuProfile;
+import dev.quoin.benchmarks.report.PhaseRow;
+import dev.quoin.benchmarks.report.ServerRow;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/** Collects measurements and prints progress as they arrive. */
+public final class Measurements {
+    private final List<PhaseRow> phases = new ArrayList<>();
+    private final List<ServerRow> states = new ArrayList<>();
+    private final List<CpuProfile> profiles = new ArrayList<>();
+    private final PrintWriter watcher;
+
+    /** Creates a collector that prints one line per measurement to the writer. */
+    public Measurements(PrintWriter watcher) {
+        this.watcher = watcher;
+    }
+
+    /** Returns a collector that prints nothing. */
+    static Measurements silent() {
+        return new Measurements(new PrintWriter(Writer.nullWriter()));
+    }
+
+    void progress(int round, String server, String what) {
+        watcher.printf(Locale.ROOT, "round %d  %-10s %s%n", round, server, what);
+        watcher.flush();
+    }
+
+    void add(PhaseRow row) {
+        phases.add(row);
+        if (!row.unsupported().isEmpty()) {
+            progress(row.round(), row.server(), row.title() + ": not supported " + row.unsupported());
+            return;
+        }
+        String cpu = row.serverCpuMicros() == null
+                ? ""
+                : String.format(Locale.ROOT, ", %.1f µs server CPU each", row.serverCpuMicros());
+        progress(
+                row.round(),
+                row.server(),
+                String.format(
+                        Locale.ROOT,
+                        "%-22s %,9.0f/s, p99 %,.0f µs%s%s",
+                        row.title(),
+                        row.requestsPerSecond(),
+                        row.p99Micros(),
+                        cpu,
+                        row.errors() == 0 ? "" : ", ERRORS " + row.errorKinds()));
+    }
+
+    void add(ServerRow row) {
+        states.add(row);
+    }
+
+    void add(CpuProfile profile) {
+        profiles.add(profile);
+    }
+
+    /** Returns a server's peak resident memory over all phases of a round. */
+    long peakBytes(int round, String server) {
+        return phases.stream()
+                .filter(row -> row.round() == round && row.server().equals(server))
+                .map(PhaseRow::peakBytes)
+                .filter(Objects::nonNull)
+                .mapToLong(Long::longValue)
+                .max()
+                .orElse(0);
+    }
+
+    /** The phases measured so far. */
+    public List<PhaseRow> phases() {
+        return List.copyOf(phases);
+    }
+
+    /** Returns the measurements of the idle servers. */
+    public List<ServerRow> states() {
+        return List.copyOf(states);
+    }
+
+    /** The profiles taken. */
+    public List<CpuProfile> profiles() {
+        return List.copyOf(profiles);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.quoin.benchmarks.proc;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads the resource usage of one or more processes, without adding overhead to them. */
+public final class ProcessUsage {
+    private static final Path PROC = Path.of("/proc");
+
+    private final List<Long> pids;
+    private final boolean withChildren;
+
+    /** Creates a reader for a running process and its descendants. */
+    public ProcessUsage(long pid) {
+        this(pid, true);
+    }
+
+    /** Creates a reader for a running process and, optionally, its descendants. */
+    public ProcessUsage(long pid, boolean withChildren) {
+        this(List.of(pid), withChildren);
+    }
+
+    /** Creates a reader for running processes and, optionally, their descendants. */
+    public ProcessUsage(List<Long> pids, boolean withChildren) {
+        this.pids = List.copyOf(pids);
+        this.withChildren = withChildren;
+    }
+
+    /** CPU used so far, user and kernel mode, by all threads. */
+    public long cpuNanos() throws IOException {
+        long sum = 0;
+        for (Path process : processes()) {
+            sum += ProcStat.parse(Files.readString(process.resolve("stat"))).nanos();
+        }
+        return sum;
+    }
+
+    /** Returns the current memory usage. */
+    public Memory memory() throws IOException {
+        Memory sum = Memory.NONE;
+        for (Path process : processes()) {
+            sum = sum.plus(Memory.parse(
+                    Files.readAllLines(process.resolve("smaps_rollup")),
+                    Files.readAllLines(process.resolve("status"))));
+        }
+        return sum;
+    }
+
+    /** Resets the peak in {@link #memory} to the current resident size (proc_pid_clear_refs(5)). */
+    public void resetPeak() throws IOException {
+        for (Path process : processes()) {
+            Files.writeString(process.resolve("clear_refs"), "5\n", StandardOpenOption.WRITE);
+        }
+    }
+
+    /**
+     * Returns the CPU time of live threads in nanoseconds, by {@link ThreadGroups#groupOf group}. It is more precise
+     * than {@link #cpuNanos}, but omits threads that have exited.
+     */
+    public Map<String, Long> cpuNanosByThread() throws IOException {
+        Map<String, Long> sums = new TreeMap<>();
+        for (Path process : processes()) {
+            try (Stream<Path> tasks = Files.list(process.resolve("task"))) {
+                for (Path task : tasks.toList()) {
+                    addThread(task, sums);
+                }
+            }
+        }
+        return sums;
+    }
+
+    private static void addThread(Path task, Map<String, Long> sums) throws IOException {
+        try {
+            String name = Files.readString(task.resolve("comm")).strip();
+            sums.merge(ThreadGroups.groupOf(name), exactNanos(task), Long::sum);
+        } catch (IOException e) {
+            // The thread exited after the directory was listed.
+            return;
+        }
+    }
+
+    /**
+     * Returns a thread's CPU time from the scheduler statistics, or in 10 ms steps if the kernel was built without
+     * them.
+     */
+    private static long exactNanos(Path task) throws IOException {
+        Path schedule = task.resolve("schedstat");
+        return Files.exists(schedule)
+                ? Long.parseLong(Files.readString(schedule).split(" ", 2)[0])
+                : ProcStat.parse(Files.readString(task.resolve("stat"))).nanos();
+    }
+
+    private List<Path> processes() {
+        Stream<Long> children = pids.stream()
+                .filter(pid -> withChildren)
+                .flatMap(pid -> ProcessHandle.of(pid).stream())
+                .flatMap(ProcessHandle::descendants)
+                .map(ProcessHandle::pid);
+        return Stream.concat(pids.stream(), children)
+                .map(id -> PROC.resolve(Long.toString(id)))
+                .toList();
+    }
+}

@@ -1,0 +1,130 @@
+package dev.quoin.backend.rocksdb;
+
+import dev.quoin.api.storage.StorageException;
+import dev.quoin.api.storage.StorageException.Kind;
+import dev.quoin.backend.support.Volume;
+import java.nio.file.Path;
+import org.rocksdb.DBOptions;
+import org.rocksdb.Env;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileManager;
+
+/**
+ * Keeps RocksDB from running out of disk space. A compaction that fails for lack of space also fails the next flush,
+ * and after a failed flush RocksDB rejects all writes until a large amount of space is free. Therefore, compactions
+ * that do not fit are deferred, which is not an error, and a flush starts only if it fits.
+ */
+final class DiskSpaceGuard {
+    /** Space that compactions must leave free for flushes. A small disk reserves 1/16 of its size instead. */
+    private static final long KEPT_BYTES = 16L << 20;
+
+    private static final long KEPT_SHARE = 16;
+
+    /** If free space is below this multiple of the reserve, compactions may have been deferred. */
+    private static final long TIGHT_AT = 8;
+
+    /** Approximate amount that RocksDB compacts before it deletes the replaced files. At most 1/16 of the disk. */
+    private static final long MAX_COMPACTION_STEP = 1L << 30;
+
+    private static final long SHARE_AT_ONCE = 16;
+
+    /** Additional space reserved for compacting deletions. At most 1/8 of the disk. */
+    private static final long KEPT_TO_COMPACT = 224L << 20;
+
+    /** Allowance for the small files that a flush writes in addition to the data. */
+    private static final long FLUSH_OVERHEAD = 1L << 20;
+
+    /**
+     * Offset added to both RocksDB's space limit and its compaction buffer size, so that the space limit is never
+     * reached. A flush that reached it would fail. Compactions depend only on the difference between the two.
+     */
+    private static final long LIMIT_OFFSET = 1L << 50;
+
+    /**
+     * On a small or nearly full disk, commits wait for a flush after 1/32 of the disk size or 1/16 of the free space. A
+     * compaction can drop deleted data only after the deletions are flushed.
+     */
+    private static final long DISK_DIVISOR = 32;
+
+    private static final long FREE_SPACE_DIVISOR = 16;
+    private static final long MIN_UNFLUSHED = 1L << 20;
+
+    private final Path directory;
+    private final SstFileManager files;
+    private volatile long maxUnflushed;
+
+    DiskSpaceGuard(Path directory, DBOptions database, NativeObjects natives) throws RocksDBException {
+        this.directory = directory;
+        this.files = natives.add(new SstFileManager(Env.getDefault()));
+        database.setSstFileManager(files);
+        files.setCompactionBufferSize(LIMIT_OFFSET + kept());
+        refresh();
+    }
+
+    private long kept() {
+        return Math.min(KEPT_BYTES, directory.toFile().getTotalSpace() / KEPT_SHARE);
+    }
+
+    private long usable() {
+        return directory.toFile().getUsableSpace();
+    }
+
+    /** Reports the current free space to RocksDB, which then accounts for the files that it writes and deletes. */
+    void refresh() {
+        long usable = usable();
+        files.setMaxAllowedSpaceUsage(LIMIT_OFFSET + files.getTotalSize() + usable);
+        long max = Math.min(directory.toFile().getTotalSpace() / DISK_DIVISOR, usable / FREE_SPACE_DIVISOR);
+        maxUnflushed = Math.max(MIN_UNFLUSHED, max);
+    }
+
+    /** Returns the maximum number of bytes that may be committed between two flushes. */
+    long maxUnflushed() {
+        return maxUnflushed;
+    }
+
+    /** Returns the maximum size of one compaction step, provided that its input files can be split. */
+    long maxCompactionStep() {
+        return Math.min(MAX_COMPACTION_STEP, directory.toFile().getTotalSpace() / SHARE_AT_ONCE);
+    }
+
+    /** Lifts the space limit before a full compaction, which runs in steps. Throws if too little space is free. */
+    void allow(long left) {
+        long needed = Math.min(left, 2 * maxCompactionStep());
+        if (needed + kept() > usable()) {
+            throw new StorageException(
+                    Kind.FULL,
+                    directory + ": No space left on device: a compaction needs " + needed + " bytes, and " + usable()
+                            + " are free");
+        }
+        files.setMaxAllowedSpaceUsage(2 * LIMIT_OFFSET);
+    }
+
+    /**
+     * Checks the free space before a flush.
+     *
+     * @throws StorageException of kind FULL if the given number of bytes does not fit
+     */
+    void requireFor(long flushed) {
+        refresh();
+        if (usable() < flushed + FLUSH_OVERHEAD) {
+            throw new StorageException(
+                    Kind.FULL,
+                    directory + ": No space left on device: " + usable() + " bytes are free, and " + flushed
+                            + " are waiting to be written");
+        }
+    }
+
+    /**
+     * Returns the bytes available for new records. Deletions also take space until a compaction rewrites the surviving
+     * records, so this backend reserves more than the others.
+     */
+    long left() {
+        long kept = Math.min(KEPT_TO_COMPACT, directory.toFile().getTotalSpace() / 8);
+        return Math.max(0, Volume.room(directory, 0) - kept);
+    }
+
+    /** Returns true if free space is so low that compactions may have been deferred. */
+    boolean isTight() {
+        return usable() < TIGHT_AT * kept();
+    }
+}

@@ -1,0 +1,212 @@
+package dev.quoin.consensus.sharedlog.order;
+
+import dev.quoin.api.consensus.MemberChange;
+import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.log.LogBatch;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.consensus.sharedlog.place.Claim;
+import dev.quoin.consensus.sharedlog.place.Numbering;
+import dev.quoin.consensus.sharedlog.record.ChangeBody;
+import dev.quoin.consensus.sharedlog.record.Founding;
+import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.RecordKind;
+import dev.quoin.consensus.sharedlog.record.Writer;
+import java.io.IOException;
+
+/** Applies the shared log's records in order. Runs on the apply thread. */
+public final class LogApplier {
+    private static final byte[] NO_COMMAND = {};
+
+    private final long cluster;
+    private final Writer self;
+    private final Application application;
+    private final CheckpointStore checkpoint;
+    private final OrderListener listener;
+    private final History history;
+    private Claim claim;
+    private long position;
+    private long heartbeats;
+
+    /**
+     * Resumes from the state machine's applied index.
+     *
+     * @param cluster the ID of the cluster that the log must belong to
+     * @param self this process
+     * @param history the checksums of the records that were read
+     */
+    public LogApplier(
+            long cluster,
+            Writer self,
+            StateMachine machine,
+            CheckpointStore checkpoint,
+            History history,
+            OrderListener listener) {
+        this.cluster = cluster;
+        this.self = self;
+        this.application = new Application(machine);
+        this.checkpoint = checkpoint;
+        this.listener = listener;
+        this.history = history;
+        this.position = checkpoint.now().resume(application.applied());
+        if (position > 0 && position == checkpoint.now().position()) {
+            history.resume(position, checkpoint.now().sum());
+        }
+        this.claim = checkpoint.now().claim();
+    }
+
+    /** Returns the current progress. */
+    public Progress progress() {
+        Numbering numbering = checkpoint.now().numbering();
+        return new Progress(
+                position,
+                application.applied(),
+                numbering,
+                application.membership(),
+                claim,
+                heartbeats,
+                history.at(position));
+    }
+
+    /**
+     * Applies a batch, skipping records that are already applied.
+     *
+     * @return false if the checkpoint was written. The remaining records depend on that write, so the caller must call
+     *     this method again in a new task
+     * @throws ClusterException {@code CORRUPT} if a record cannot be applied; all earlier records have been applied
+     * @throws IOException if the disk write fails
+     */
+    public boolean take(LogBatch batch) throws IOException {
+        long at = batch.first();
+        try {
+            for (byte[] bytes : batch.records()) {
+                if (at > position) {
+                    if (!take(at, LogRecord.decode(bytes, at))) {
+                        return false;
+                    }
+                    position = at;
+                }
+                at++;
+            }
+            return true;
+        } finally {
+            application.flush();
+        }
+    }
+
+    /** Returns false if the checkpoint was written and the record must be processed again. */
+    private boolean take(long at, LogRecord record) throws IOException {
+        Numbering numbering = checkpoint.now().numbering();
+        if (record.kind() == RecordKind.FOUNDING) {
+            return found(at, numbering, record);
+        }
+        if (record.kind() == RecordKind.MARK || record.kind() == RecordKind.KEY) {
+            requireOurs(numbering, record.number());
+        }
+        // The key precedes the founding record, which it encrypts.
+        boolean counts = !numbering.isKnown()
+                || Memberships.include(application.membership(), record.writer().member());
+        if (record.kind() == RecordKind.KEY && counts && checkpoint.takeKey(record.body())) {
+            return false;
+        }
+        // A removed member cannot be kept from appending, so its records are ignored.
+        if (!numbering.isKnown() || !counts) {
+            return true;
+        }
+        if (record.kind() == RecordKind.MARK) {
+            history.require(record.term(), record.sum());
+        }
+        heartbeats += record.writer().equals(claim.leader()) ? 1 : 0;
+        long index = numbering.indexOf(at);
+        if (record.kind() == RecordKind.CLAIM) {
+            return claim(index, record);
+        }
+        applyRecord(at, index, record);
+        return true;
+    }
+
+    /** Checks the cluster ID before the founding. Later foreign records are ignored, because non-members wrote them. */
+    private void requireOurs(Numbering numbering, long found) {
+        if (!numbering.isKnown() && found != cluster) {
+            throw new ClusterException(
+                    Reason.CORRUPT,
+                    "the shared log belongs to cluster " + Long.toHexString(found) + ", not to "
+                            + Long.toHexString(cluster) + ": each cluster needs a log of its own");
+        }
+    }
+
+    private boolean found(long at, Numbering numbering, LogRecord record) throws IOException {
+        if (numbering.isKnown() && numbering.founded() != at) {
+            return true;
+        }
+        Founding founding = Founding.decode(checkpoint.key().decrypt(at, record));
+        requireOurs(numbering, founding.cluster());
+        if (founding.index() > application.applied()) {
+            listener.behind();
+            return false;
+        }
+        if (!numbering.isKnown()) {
+            checkpoint.found(at, founding, application.applied());
+            claim = checkpoint.now().claim();
+            return false;
+        }
+        long index = founding.index();
+        for (MemberChange member : founding.members()) {
+            if (++index > application.applied()) {
+                application.change(index, claim.term(), member);
+            }
+        }
+        return true;
+    }
+
+    /**
+     * A claim is made durable before its entry is applied, because a restarted member must know the term of its state.
+     */
+    private boolean claim(long index, LogRecord record) throws IOException {
+        Claim next = new Claim(record.term(), record.writer());
+        if (next.term() == claim.term() + 1
+                && application.membership().voters().contains(next.leader().member())) {
+            if (!next.equals(checkpoint.now().claims().get(index))) {
+                checkpoint.claimed(index, next);
+                return false;
+            }
+            claim = next;
+            application.add(index, next.term(), NO_COMMAND);
+        }
+        return true;
+    }
+
+    private void applyRecord(long at, long index, LogRecord record) {
+        switch (record.kind()) {
+            case COMMAND -> {
+                if (record.term() == 0 || record.term() == claim.term()) {
+                    application.add(index, claim.term(), checkpoint.key().decrypt(at, record));
+                } else if (record.writer().equals(self)) {
+                    listener.outdated(record.number());
+                }
+            }
+            case CHANGE -> {
+                MemberChange change = ChangeBody.decode(checkpoint.key().decrypt(at, record));
+                String refusal = application.change(index, claim.term(), change);
+                if (record.writer().equals(self)) {
+                    listener.changed(record.number(), application.membership(), refusal);
+                }
+            }
+            case DURABLE -> listener.durable(record.writer().member(), record.number());
+            case WANTED -> {
+                application.flush();
+                listener.wanted(record.writer().member(), at, record.term(), record.number());
+            }
+            case FOUNDING, CLAIM, MARK, KEY -> {
+                // Handled by the caller.
+            }
+        }
+    }
+
+    /** Resumes after the installation of a snapshot that covers the log up to the given position. */
+    public void replaced(long readUpTo) {
+        application.replaced();
+        claim = checkpoint.now().claim();
+        position = readUpTo;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.quoin.consensus.sharedlog.place;
+
+import dev.quoin.api.host.Disk;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.api.peer.MemberIdentity;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** The file that stores a member's checkpoint. */
+public final class CheckpointFile {
+    private final AtomicFile file;
+    private final MemberIdentity identity;
+
+    /** Refers to the checkpoint file in a member's directory. */
+    public CheckpointFile(Disk disk, Path directory, MemberIdentity identity) {
+        this.file = new AtomicFile(disk, directory, "place");
+        this.identity = identity;
+    }
+
+    /**
+     * Reads the checkpoint, or creates one for a new member.
+     *
+     * @param applied the state's applied index
+     * @throws ClusterException {@code CORRUPT} if the file is corrupt, belongs to another member, or is missing
+     *     although there is state; {@code IO} if disk access fails
+     */
+    public Checkpoint open(long applied) {
+        try {
+            Checkpoint found = load();
+            if (found != null && (found.numbering().isKnown() || found.index() == applied)) {
+                return found.upTo(applied);
+            }
+            if (applied > 0 && found != null && found.index() > 0) {
+                throw corrupt("belongs to a state at index " + found.index() + ", but this member's state is at index " + applied);
+            }
+            if (applied > 0) {
+                throw corrupt("has no position in the shared log, but the state has applied index " + applied);
+            }
+            Checkpoint fresh = Checkpoint.initial(0);
+            save(fresh);
+            return fresh;
+        } catch (IOException e) {
+            throw new ClusterException(Reason.IO, file.path() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private @Nullable Checkpoint load() throws IOException {
+        ByteBuffer bytes = file.read();
+        if (bytes == null) {
+            return null;
+        }
+        CheckpointCodec.Owned owned = CheckpointCodec.decode(bytes);
+        if (owned == null) {
+            throw corrupt("is damaged");
+        }
+        if (!owned.identity().equals(identity)) {
+            throw corrupt(
+                    "belongs to member " + Long.toHexString(owned.identity().memberId()) + " of cluster "
+                            + Long.toHexString(owned.identity().clusterId()));
+        }
+        return owned.checkpoint();
+    }
+
+    private ClusterException corrupt(String what) {
+        return new ClusterException(Reason.CORRUPT, file.path() + " " + what);
+    }
+
+    /** Durably saves a checkpoint. Waits for free space if the volume is full. */
+    public void save(Checkpoint checkpoint) throws IOException {
+        file.write(CheckpointCodec.encode(new CheckpointCodec.Owned(identity, checkpoint)));
+    }
+}

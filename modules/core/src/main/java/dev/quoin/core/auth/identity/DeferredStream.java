@@ -1,0 +1,67 @@
+package dev.quoin.core.auth.identity;
+
+import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.CallListener;
+import dev.quoin.api.transport.StreamHandler;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stream that is passed to its handler only after the caller's login has been applied. No message arrives before
+ * then, because none has been requested. Used on the call's event loop.
+ */
+public final class DeferredStream implements CallListener {
+    private final Call call;
+    private final StreamHandler handler;
+    private @Nullable CallListener opened;
+    private boolean halfClosed;
+    private boolean cancelled;
+
+    /** Creates a stream that is not yet open. */
+    public DeferredStream(Call call, StreamHandler handler) {
+        this.call = call;
+        this.handler = handler;
+    }
+
+    /** Opens the stream on the handler and replays an earlier half-close. Does nothing if it was cancelled. */
+    public void open() {
+        if (cancelled) {
+            return;
+        }
+        CallListener listener = handler.open(call);
+        opened = listener;
+        if (halfClosed) {
+            listener.onHalfClose();
+        }
+    }
+
+    @Override
+    public void onMessage(ByteBuffer message) {
+        if (opened != null) {
+            opened.onMessage(message);
+        }
+    }
+
+    @Override
+    public void onHalfClose() {
+        halfClosed = true;
+        if (opened != null) {
+            opened.onHalfClose();
+        }
+    }
+
+    @Override
+    public void onReady() {
+        if (opened != null) {
+            opened.onReady();
+        }
+    }
+
+    @Override
+    public void onCancel() {
+        cancelled = true;
+        if (opened != null) {
+            opened.onCancel();
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.quoin.core.peer;
+
+import dev.quoin.core.cluster.ClusterTable;
+import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreView;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Detects members that have lost or replaced their data directory. Each directory gets an ID when it is
+ * created. A member without its data has forgotten its vote and the entries that it acknowledged, so its messages must
+ * be dropped and it must exit. Each message starts with the sender's directory ID and the ID that the sender has on
+ * record for the receiver. Thread-safe.
+ */
+public final class DirectoryIdGuard {
+    /** An instance without stored IDs, which accepts every sender. */
+    static final DirectoryIdGuard NONE = new DirectoryIdGuard(null, 0);
+
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryIdGuard.class);
+    private static final int STAMP_BYTES = 2 * Long.BYTES;
+
+    private final @Nullable Store store;
+    private final long own;
+    /**
+     * Caches the stored IDs. A member's first ID is valid for as long as it is a member, so entries never become stale.
+     */
+    private final Map<Long, Long> known = new ConcurrentHashMap<>();
+
+    private final Set<Long> refused = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Void> idMismatch = new CompletableFuture<>();
+
+    private DirectoryIdGuard(@Nullable Store store, long own) {
+        this.store = store;
+        this.own = own;
+    }
+
+    /** Creates an instance that reads the peers' IDs from the store. */
+    public static DirectoryIdGuard of(Store store, long own) {
+        return new DirectoryIdGuard(store, own);
+    }
+
+    /**
+     * Runs a task when a peer is found to have a different directory ID on record for this member. It must not block.
+     */
+    public void onDirectoryIdMismatch(Runnable task) {
+        idMismatch.thenRun(task);
+    }
+
+    /** Returns the header for a message to a member. */
+    byte[] stamp(long receiver) {
+        return ByteBuffer.allocate(STAMP_BYTES)
+                .putLong(own)
+                .putLong(known(receiver))
+                .array();
+    }
+
+    byte[] stamped(long receiver, byte[] message) {
+        return ByteBuffer.allocate(STAMP_BYTES + message.length)
+                .put(stamp(receiver))
+                .put(message)
+                .array();
+    }
+
+    /** Returns the message after its header, without copying. */
+    static ByteBuffer afterStamp(byte[] message) {
+        return ByteBuffer.wrap(message, STAMP_BYTES, message.length - STAMP_BYTES);
+    }
+
+    static byte[] withoutStamp(byte[] message) {
+        return Arrays.copyOfRange(message, STAMP_BYTES, message.length);
+    }
+
+    /** Returns true if the directory IDs in the message's header match, so that it is accepted. */
+    boolean admits(long sender, byte[] message) {
+        if (message.length < STAMP_BYTES) {
+            return false;
+        }
+        ByteBuffer stamp = ByteBuffer.wrap(message);
+        long senders = stamp.getLong();
+        long receivers = stamp.getLong();
+        if (!isSame(known(sender), senders)) {
+            refuse(sender);
+            return false;
+        }
+        if (!isSame(receivers, own)) {
+            idMismatch.complete(null);
+            return false;
+        }
+        return true;
+    }
+
+    /** Returns true if a message from an early version, which has no directory ID, is accepted. */
+    boolean admitsWithoutDirectoryId(long sender) {
+        if (known(sender) != 0) {
+            refuse(sender);
+            return false;
+        }
+        return true;
+    }
+
+    private static boolean isSame(long known, long reported) {
+        return known == 0 || known == reported;
+    }
+
+    private void refuse(long sender) {
+        if (refused.add(sender)) {
+            LOG.atError()
+                    .addKeyValue("remote-peer-id", Long.toHexString(sender))
+                    .log("dropping the messages of a member that has lost its data directory; remove it and add it"
+                            + " again");
+        }
+    }
+
+    /** Returns a member's directory ID, or 0 if it has not published one yet. */
+    private long known(long member) {
+        Long seen = known.get(member);
+        if (seen != null || store == null) {
+            return seen == null ? 0 : seen;
+        }
+        try (StoreView view = store.openView()) {
+            long stored = ClusterTable.directoryId(view.backend(), member);
+            if (stored != 0) {
+                known.put(member, stored);
+            }
+            return stored;
+        }
+    }
+}

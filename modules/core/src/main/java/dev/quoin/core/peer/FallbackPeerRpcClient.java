@@ -1,0 +1,99 @@
+package dev.quoin.core.peer;
+
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.api.peer.Completion;
+import dev.quoin.api.peer.PeerTransport;
+import java.net.URI;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Sends an RPC to a peer URL with Quoin's protocol, and falls back to etcd's. A URL found to be an etcd member is
+ * remembered until a request to it fails with an I/O error. Thread-safe.
+ */
+public final class FallbackPeerRpcClient {
+    private static final int MAX_REMEMBERED = 1024;
+
+    private final Set<URI> etcdPeers = ConcurrentHashMap.newKeySet();
+
+    /** Creates a client that knows no etcd members yet. */
+    public FallbackPeerRpcClient() {}
+
+    /** Sends an RPC through a transport. */
+    public void query(PeerTransport transport, URI peer, String method, byte[] request, Completion<byte[]> done) {
+        if (!etcdPeers.isEmpty() && etcdPeers.contains(peer)) {
+            EtcdPeerRpcs.query(transport, peer, method, request, new Completion<>() {
+                @Override
+                public void done(byte[] reply) {
+                    done.done(reply);
+                }
+
+                @Override
+                public void failed(ClusterException cause) {
+                    if (cause.reason() == Reason.IO) {
+                        etcdPeers.remove(peer);
+                    }
+                    done.failed(cause);
+                }
+            });
+            return;
+        }
+        transport.call(peer, method, request, new Completion<>() {
+            @Override
+            public void done(byte[] reply) {
+                done.done(reply);
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                if (mayBeEtcd(cause)) {
+                    asEtcd(transport, peer, method, request, cause, done);
+                } else {
+                    done.failed(cause);
+                }
+            }
+        });
+    }
+
+    /**
+     * Returns true if the failure may come from etcd. Depending on its version and on TLS, etcd reports an unknown
+     * service or path, or closes the connection.
+     */
+    private static boolean mayBeEtcd(ClusterException cause) {
+        return cause.reason() == Reason.IO
+                || cause.reason() == Reason.UNSUPPORTED
+                || String.valueOf(cause.getMessage()).startsWith("HTTP status");
+    }
+
+    private void asEtcd(
+            PeerTransport transport,
+            URI peer,
+            String method,
+            byte[] request,
+            ClusterException first,
+            Completion<byte[]> done) {
+        EtcdPeerRpcs.query(transport, peer, method, request, new Completion<>() {
+            @Override
+            public void done(byte[] reply) {
+                remember(peer);
+                done.done(reply);
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                boolean unreachable = cause.reason() == Reason.IO || cause.reason() == Reason.UNSUPPORTED;
+                if (!unreachable) {
+                    remember(peer);
+                }
+                done.failed(unreachable ? first : cause);
+            }
+        });
+    }
+
+    private void remember(URI peer) {
+        if (etcdPeers.size() < MAX_REMEMBERED) {
+            etcdPeers.add(peer);
+        }
+    }
+}

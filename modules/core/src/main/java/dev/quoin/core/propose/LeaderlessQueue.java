@@ -1,0 +1,53 @@
+package dev.quoin.core.propose;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongPredicate;
+
+/**
+ * Queues the commands that arrive while there is no leader, for as long as their requests are pending. Elections end
+ * long before clients time out, so most of them are eventually applied. Thread-safe.
+ */
+final class LeaderlessQueue {
+    private final LongPredicate isPending;
+    private final long maxBytes;
+    private final ArrayDeque<Command> commands = new ArrayDeque<>();
+    private long bytes;
+
+    /** A command and its request ID. */
+    record Command(long id, byte[] encoded) {}
+
+    /**
+     * Creates an empty queue.
+     *
+     * @param isPending tests whether a request is still pending
+     * @param maxBytes the maximum total size of the commands
+     */
+    LeaderlessQueue(LongPredicate isPending, long maxBytes) {
+        this.isPending = isPending;
+        this.maxBytes = maxBytes;
+    }
+
+    /** Appends a command, or returns false if the queue is full. */
+    synchronized boolean add(long id, byte[] encoded) {
+        // The oldest commands time out first.
+        while (!commands.isEmpty() && !isPending.test(commands.getFirst().id)) {
+            bytes -= commands.removeFirst().encoded.length;
+        }
+        if (bytes + encoded.length > maxBytes) {
+            return false;
+        }
+        commands.addLast(new Command(id, encoded));
+        bytes += encoded.length;
+        return true;
+    }
+
+    /** Removes and returns all commands, in order. */
+    synchronized List<Command> takeAll() {
+        List<Command> all = new ArrayList<>(commands);
+        commands.clear();
+        bytes = 0;
+        return all;
+    }
+}

@@ -1,0 +1,148 @@
+package dev.quoin.core.read;
+
+import dev.quoin.api.transport.Call;
+import dev.quoin.core.answer.ResponseHeaders;
+import dev.quoin.core.kv.RangeQuery;
+import dev.quoin.core.kv.ResponseChunks;
+import dev.quoin.core.store.KeyRange;
+import dev.quoin.core.store.KeyScan;
+import dev.quoin.core.store.Keys;
+import dev.quoin.core.store.KvRecord;
+import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.core.wire.Wire;
+import dev.quoin.core.wire.WireBuffer;
+import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.protocol.rpc.RangeStreamResponse;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Produces the chunks of a streamed range. The last chunk carries the header, {@code count} and {@code more}. Used by
+ * one thread at a time.
+ */
+final class RangeChunks implements PacedStream.ChunkSource {
+    /** Two buffers, less the space that a record at their boundary may waste. */
+    private static final long CHUNK_BYTES = 2 * ResponseChunks.LARGEST - (8 << 10);
+    /**
+     * Chunks per run. A connection writes about this much at once, and resuming costs a view, a cursor and a thread
+     * switch.
+     */
+    private static final int BURST = 4;
+
+    /** The first buffer is small, because most responses are. */
+    private static final int FIRST_BYTES = 4 << 10;
+
+    private final Store store;
+    private final RangeQuery query;
+    private final ResponseHeaders headers;
+    private final Call call;
+    private final KvRecord fields = new KvRecord();
+    private byte[] from;
+    private long headerRevision;
+    private long revision;
+    private long count;
+    private long sent;
+    /** True if the current scan has sent records that {@link #from} has not been advanced past. */
+    private boolean passing;
+
+    RangeChunks(Store store, RangeQuery query, ResponseHeaders headers, Call call) {
+        this.store = store;
+        this.query = query;
+        this.headers = headers;
+        this.call = call;
+        this.from = query.range().from();
+        this.revision = query.revision();
+    }
+
+    @Override
+    public boolean send() {
+        try (StoreView view = store.openView()) {
+            pin(view);
+            if (query.countOnly()) {
+                count = view.count(query.range(), revision);
+                last(new ResponseChunks(call::allocate, 64));
+                return true;
+            }
+            try (KeyScan scan = view.sweep(
+                    new KeyRange(from, query.range().to(), query.range().single()), revision)) {
+                for (int chunks = 0; chunks < BURST && !call.isCancelled(); chunks++) {
+                    if (chunk(view, scan)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Fixes the revision at the first chunk. Later chunks fail if it has been compacted since. */
+    private void pin(StoreView view) {
+        revision = view.checkRevision(revision);
+        if (headerRevision == 0) {
+            headerRevision = view.revision();
+        }
+    }
+
+    private boolean chunk(StoreView view, KeyScan scan) {
+        ResponseChunks out = new ResponseChunks(call::allocate, sent == 0 ? FIRST_BYTES : ResponseChunks.LARGEST);
+        boolean hasMore = hasEnough() || scan.nextRecords(record -> take(record, out));
+        if (hasMore) {
+            pass(scan);
+        }
+        if (hasMore && !hasEnough()) {
+            emit(new WireBuffer(0), out);
+            return false;
+        }
+        count = sent + (hasMore ? rest(view) : 0);
+        last(out);
+        return true;
+    }
+
+    private boolean hasEnough() {
+        return query.limit() > 0 && sent == query.limit();
+    }
+
+    /** Advances {@link #from} past the last record sent, on which the scan is still positioned. */
+    private void pass(KeyScan scan) {
+        if (passing) {
+            from = Keys.after(fields.read(scan.record()).key());
+            passing = false;
+        }
+    }
+
+    private long rest(StoreView view) {
+        return query.range().single()
+                ? 0
+                : view.count(new KeyRange(from, query.range().to(), false), revision);
+    }
+
+    /** Appends a record, and returns true if the chunk and the limit allow another. */
+    private boolean take(ByteBuffer record, ResponseChunks out) {
+        sent++;
+        passing = true;
+        query.append(out, RangeResponse.KVS_FIELD_NUMBER, record, query.keysOnly() ? fields.read(record) : fields);
+        return out.size() < CHUNK_BYTES && !hasEnough();
+    }
+
+    private void last(ResponseChunks out) {
+        boolean more = !query.countOnly() && sent < count;
+        out.varint(RangeResponse.MORE_FIELD_NUMBER, more ? 1 : 0);
+        out.varint(RangeResponse.COUNT_FIELD_NUMBER, count);
+        emit(new WireBuffer(64).message(RangeResponse.HEADER_FIELD_NUMBER, headers.encode(headerRevision)), out);
+    }
+
+    private void emit(WireBuffer head, ResponseChunks out) {
+        int length = Math.toIntExact(head.size() + out.size());
+        int field = RangeStreamResponse.RANGE_RESPONSE_FIELD_NUMBER;
+        ByteBuffer frame = call.allocate(Wire.lengthFieldSize(field, length) - length + head.size());
+        Wire.putVarint(frame, Wire.tag(field, Wire.LENGTH));
+        Wire.putVarint(frame, length);
+        head.writeTo(frame);
+        List<ByteBuffer> parts = new ArrayList<>();
+        parts.add(frame.flip());
+        parts.addAll(out.finish());
+        call.send(parts);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.quoin.core.server;
+
+import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.StreamHandler;
+import dev.quoin.core.answer.EndedStream;
+import dev.quoin.core.answer.RequestException;
+import dev.quoin.core.kv.RangeQuery;
+import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.method.EtcdMethods;
+import java.nio.ByteBuffer;
+
+/**
+ * The admission check before every handler. A learner serves only its status and its local data, and a client may
+ * require a member that knows a leader. Costs one status read and one header lookup.
+ */
+public final class CallAdmission {
+    private static final String HAS_LEADER = "hasleader";
+    private static final String YES = "true";
+
+    private final ConsensusNode consensus;
+    private final LeaderStreams streams;
+
+    /**
+     * Creates the check.
+     *
+     * @param streams closes the streams that require a leader when it is lost
+     */
+    public CallAdmission(ConsensusNode consensus, LeaderStreams streams) {
+        this.consensus = consensus;
+        this.streams = streams;
+    }
+
+    /**
+     * Admits a unary call.
+     *
+     * @throws RequestException if the call is rejected
+     */
+    void admit(EtcdMethods method, Call call, ByteBuffer request) {
+        ConsensusStatus status = consensus.status();
+        if (status.learner() && !isForLearners(method, request)) {
+            throw new RequestException(EtcdError.NOT_SUPPORTED_FOR_LEARNER);
+        }
+        if (status.leaderId() == 0 && needsLeader(call)) {
+            throw new RequestException(EtcdError.NO_LEADER);
+        }
+    }
+
+    /**
+     * Wraps a stream handler with the admission check. A stream that requires a leader is also closed after a long time
+     * without one.
+     */
+    StreamHandler admitting(EtcdMethods method, StreamHandler handler) {
+        return call -> {
+            ConsensusStatus status = consensus.status();
+            boolean needsLeader = needsLeader(call);
+            if (status.learner() && method != EtcdMethods.MAINTENANCE_SNAPSHOT) {
+                return EndedStream.with(call, EtcdError.NOT_SUPPORTED_FOR_LEARNER);
+            }
+            if (needsLeader && status.leaderId() == 0) {
+                return EndedStream.with(call, EtcdError.NO_LEADER);
+            }
+            return needsLeader ? streams.open(call, handler) : handler.open(call);
+        };
+    }
+
+    private static boolean needsLeader(Call call) {
+        return YES.equals(call.header(HAS_LEADER));
+    }
+
+    private static boolean isForLearners(EtcdMethods method, ByteBuffer request) {
+        return method == EtcdMethods.MAINTENANCE_STATUS
+                || method == EtcdMethods.KV_RANGE
+                        && RangeQuery.parse(request.duplicate()).serializable();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.quoin.core.snapshot;
+
+import dev.quoin.api.consensus.SnapshotMeta;
+import dev.quoin.api.host.Disk;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.core.backup.EtcdFile;
+import dev.quoin.core.backup.EtcdSnapshot;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+
+/** Receives a snapshot from etcd: a database file, which can be read only once it is complete. */
+final class EtcdDatabaseReceiver implements StateReceiver {
+    /** The first byte of an etcd database, whose first page has ID 0. A Quoin snapshot starts with a letter. */
+    static final byte FIRST_BYTE = 0;
+
+    private final SnapshotMeta meta;
+    private final StorageBackend backend;
+    private final ScratchFile scratch;
+
+    EtcdDatabaseReceiver(SnapshotMeta meta, StorageBackend backend, Disk disk, Path path) throws IOException {
+        this.meta = meta;
+        this.backend = backend;
+        this.scratch = new ScratchFile(disk, path);
+    }
+
+    @Override
+    public void take(ByteBuffer part) throws IOException {
+        scratch.append(part);
+    }
+
+    @Override
+    public void end() throws IOException {
+        scratch.end();
+        // Closes the scratch file, too.
+        try (EtcdFile database = EtcdFile.open(scratch.path(), scratch, 0)) {
+            EtcdSnapshot.install(database, backend, meta);
+        }
+    }
+
+    @Override
+    public void abort() {
+        try {
+            scratch.close();
+        } catch (IOException e) {
+            // The next start removes it.
+        }
+    }
+}

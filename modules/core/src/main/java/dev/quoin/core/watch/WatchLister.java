@@ -1,0 +1,76 @@
+package dev.quoin.core.watch;
+
+import com.google.protobuf.ByteString;
+import dev.quoin.api.transport.Call;
+import dev.quoin.core.answer.CallResponses;
+import dev.quoin.core.answer.RequestException;
+import dev.quoin.core.caller.Callers;
+import dev.quoin.core.store.KeyRange;
+import dev.quoin.protocol.watchers.HeldWatch;
+import dev.quoin.protocol.watchers.WatcherListResponse;
+import java.util.Collection;
+
+/** Lists the watches on this member and their clients. Thread-safe. */
+public final class WatchLister {
+    /** The maximum number of watches listed. Further ones are only counted. */
+    private static final int MAX_LISTED = 1000;
+
+    private static final ByteString OPEN_END = ByteString.copyFrom(new byte[1]);
+
+    private final WatchHub hub;
+    private final Callers callers;
+
+    /** Creates a lister that identifies the user of each stream through {@code callers}. */
+    public WatchLister(WatchHub hub, Callers callers) {
+        this.hub = hub;
+        this.callers = callers;
+    }
+
+    /** Responds to a call with the list. */
+    public void list(Call call) {
+        hub.show(streams -> CallResponses.send(call, list(streams)));
+    }
+
+    private WatcherListResponse list(Collection<WatchStream> streams) {
+        WatcherListResponse.Builder list = WatcherListResponse.newBuilder();
+        long total = 0;
+        for (WatchStream stream : streams) {
+            total += stream.watchers.size();
+            if (list.getWatchesCount() < MAX_LISTED && !stream.watchers.isEmpty()) {
+                String user = user(stream.call());
+                stream.watchers.values().stream()
+                        .limit(MAX_LISTED - list.getWatchesCount())
+                        .forEach(watcher -> list.addWatches(held(watcher, user)));
+            }
+        }
+        return list.setTotal(total).build();
+    }
+
+    /** Returns the stream's user, or an empty string if its token is no longer valid. A stream outlives its token. */
+    private String user(Call call) {
+        try {
+            return callers.of(call).username();
+        } catch (RequestException e) {
+            return "";
+        }
+    }
+
+    private static HeldWatch held(Watcher watcher, String user) {
+        return HeldWatch.newBuilder()
+                .setClient(watcher.stream().call().remoteAddress())
+                .setUser(user)
+                .setKey(ByteString.copyFrom(watcher.range().from()))
+                .setRangeEnd(end(watcher.range()))
+                .setNextRevision(watcher.next)
+                .setBehind(watcher.state != Watcher.State.LIVE)
+                .build();
+    }
+
+    private static ByteString end(KeyRange range) {
+        byte[] to = range.to();
+        if (range.single()) {
+            return ByteString.EMPTY;
+        }
+        return to == null ? OPEN_END : ByteString.copyFrom(to);
+    }
+}

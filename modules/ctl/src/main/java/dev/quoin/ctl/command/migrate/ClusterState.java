@@ -1,0 +1,129 @@
+package dev.quoin.ctl.command.migrate;
+
+import dev.quoin.cli.command.ExitCode;
+import dev.quoin.cli.text.HumanBytes;
+import dev.quoin.cli.text.Raw;
+import dev.quoin.ctl.client.Client;
+import dev.quoin.ctl.client.RpcException;
+import dev.quoin.ctl.run.Run;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.Member;
+import dev.quoin.protocol.rpc.MemberListRequest;
+import dev.quoin.protocol.rpc.MemberListResponse;
+import dev.quoin.protocol.rpc.StatusResponse;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The observed state of all members, and the checks that must pass before one is migrated. */
+record ClusterState(List<MemberState> members) {
+    /** The number of entries by which a member may lag while clients write. */
+    private static final long MAX_LAG = 1000;
+
+    private static final String KNOWN = "3\\.[567]\\..*";
+
+    static ClusterState of(Run run) {
+        MemberListRequest request =
+                MemberListRequest.newBuilder().setLinearizable(true).build();
+        try (Client client = run.open()) {
+            List<Member> members = client.call(
+                            EtcdMethods.MEMBER_LIST, request, MemberListResponse.class, run.freshLimit())
+                    .getMembersList();
+            return new ClusterState(
+                    members.stream().map(member -> MemberState.of(run, member)).toList());
+        } catch (RpcException e) {
+            throw run.failure(ExitCode.ERROR, "cannot list the members", e);
+        }
+    }
+
+    /** Queries the same members again at their own URLs, because the endpoint that listed them may be down. */
+    ClusterState refresh(Run run) {
+        return new ClusterState(
+                members.stream().map(seen -> MemberState.of(run, seen.member())).toList());
+    }
+
+    /** Returns the next member to migrate, or null. The leader is last, because its restart is the most disruptive. */
+    @Nullable
+    MemberState next(Program wanted) {
+        return members.stream()
+                .filter(member -> !member.runs(wanted))
+                .min(Comparator.comparing(MemberState::isLeader)
+                        .thenComparing(member -> member.member().getName()))
+                .orElse(null);
+    }
+
+    /** Returns one line for each problem that blocks the migration. */
+    List<String> blockers(Run run) {
+        List<String> found = new ArrayList<>();
+        long committed = members.stream()
+                .mapToLong(seen -> seen.status().getRaftIndex())
+                .max()
+                .orElse(0);
+        for (MemberState seen : members) {
+            StatusResponse status = seen.status();
+            if (seen.program() == null) {
+                found.add(seen.name() + " does not respond: " + seen.error());
+                continue;
+            }
+            if (status.getIsLearner()) {
+                found.add(seen.name() + " is a learner: promote it or remove it first");
+            }
+            if (!status.getVersion().matches(KNOWN)) {
+                found.add(seen.name() + " serves version " + Raw.ofText(status.getVersion())
+                        + ": upgrade it to 3.5, 3.6 or 3.7 first");
+            }
+            if (status.getDowngradeInfo().getEnabled()) {
+                found.add("the cluster is being downgraded to "
+                        + Raw.ofText(status.getDowngradeInfo().getTargetVersion())
+                        + ": wait for the downgrade to finish, or cancel it with downgrade cancel");
+            }
+            status.getErrorsList().forEach(error -> found.add(seen.name() + " reports: " + Raw.ofText(error)));
+            if (committed - status.getRaftAppliedIndex() > MAX_LAG) {
+                found.add(seen.name() + " is " + (committed - status.getRaftAppliedIndex()) + " entries behind");
+            }
+        }
+        if (found.isEmpty()) {
+            found.addAll(MembershipComparison.blockers(run, this));
+        }
+        return found.isEmpty()
+                ? HashComparison.blockers(run, members)
+                : found.stream().distinct().toList();
+    }
+
+    /** Returns a line for each peer certificate that would prevent members from reconnecting. */
+    List<String> certificateFaults() {
+        return members.stream()
+                .flatMap(seen -> seen.member().getPeerURLsList().stream())
+                .flatMap(url -> PeerCertificate.fault(url, Instant.now()).stream())
+                .toList();
+    }
+
+    /** Returns the oldest running etcd version, or else the cluster's version, as major.minor. */
+    String etcdVersion() {
+        return members.stream()
+                .map(seen -> seen.runs(Program.ETCD)
+                        ? seen.status().getVersion()
+                        : seen.status().getStorageVersion())
+                .filter(version -> version.matches(KNOWN))
+                .map(version -> version.substring(0, 3))
+                .sorted()
+                .findFirst()
+                .orElse("3.6");
+    }
+
+    void print(Run run) {
+        for (MemberState seen : members) {
+            StatusResponse status = seen.status();
+            Program program = seen.program();
+            run.out()
+                    .println("  " + seen.name() + ": "
+                            + (program == null
+                                    ? "does not respond"
+                                    : program.text + " " + Raw.ofText(status.getVersion())
+                                            + (seen.isLeader() ? ", leader" : "") + ", "
+                                            + HumanBytes.format(status.getDbSize())));
+        }
+    }
+}

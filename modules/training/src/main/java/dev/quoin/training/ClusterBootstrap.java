@@ -1,0 +1,107 @@
+package dev.quoin.training;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * Bootstraps a new cluster. The JVM records one process, which is the first member in the returned list.
+ *
+ * @param flags the flags that select plugins
+ */
+record ClusterBootstrap(Workspace work, List<String> flags) {
+    private static final int ATTEMPTS = 3;
+
+    /** The unrecorded members run for only seconds, so compiling with C1 alone is cheapest. */
+    private static final Map<String, String> UNRECORDED = Map.of("QUOIN_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+
+    List<Member> one() throws IOException {
+        return List.of(Member.whenServing(start(List.of("--listen-peer-urls=" + Member.url(0)), recorded())));
+    }
+
+    /** Starts a three-member cluster, or a single member if the plugins cannot form one. */
+    List<Member> three() throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return three(freePorts());
+            } catch (IOException e) {
+                work.killAll();
+                // Peer ports are chosen in advance, so another program may take one first. Retry in that case.
+                if (attempt == ATTEMPTS || !String.valueOf(e.getMessage()).contains("already in use")) {
+                    List<Member> alone = one();
+                    work.warn("cannot start a three-member cluster; training the AOT cache on a single member", e);
+                    return alone;
+                }
+            }
+        }
+    }
+
+    /** Starts the recorded member second, so that it sees one peer up and one down, and is contacted by the last. */
+    private List<Member> three(List<Integer> ports) throws IOException {
+        String token = UUID.randomUUID().toString();
+        Child early = start(founder(1, ports, token), UNRECORDED);
+        early.await("listen for peers", () -> listens(ports.get(1)));
+        Child recorded = start(founder(0, ports, token), recorded());
+        recorded.await("listen for peers", () -> listens(ports.get(0)));
+        Child late = start(founder(2, ports, token), UNRECORDED);
+        return List.of(Member.whenServing(recorded), Member.whenServing(early), Member.whenServing(late));
+    }
+
+    private static boolean listens(int port) {
+        try (Socket probe = new Socket(InetAddress.ofLiteral(Member.HOST), port)) {
+            return probe.isConnected();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static List<String> founder(int index, List<Integer> ports, String token) {
+        String url = Member.url(ports.get(index));
+        return List.of(
+                "--name=m" + index,
+                "--listen-peer-urls=" + url,
+                "--initial-advertise-peer-urls=" + url,
+                "--initial-cluster=m0=%s,m1=%s,m2=%s"
+                        .formatted(ports.stream().map(Member::url).toArray()),
+                "--initial-cluster-token=" + token,
+                // Favor the recorded member in the election: only the first leader sets the cluster version.
+                "--election-timeout=" + (index == 0 ? 1000 : 20_000),
+                // Members are removed sooner after startup than this check allows.
+                "--strict-reconfig-check=false");
+    }
+
+    /** Returns the recorded member's environment. Its GC log shows when it releases memory. */
+    private static Map<String, String> recorded() {
+        Map<String, String> given = System.getenv();
+        String options = given.getOrDefault("QUOIN_JAVA_OPTS", given.getOrDefault("JAVA_OPTS", ""));
+        Map<String, String> variables = new HashMap<>(Workspace.RECORD);
+        variables.put("QUOIN_JAVA_OPTS", options + " -Xlog:gc");
+        return variables;
+    }
+
+    private Child start(List<String> own, Map<String, String> variables) throws IOException {
+        List<String> arguments = new ArrayList<>(flags);
+        arguments.addAll(own);
+        arguments.addAll(List.of(
+                "--data-dir=" + work.newFolder(),
+                "--listen-client-urls=" + Member.url(0),
+                "--advertise-client-urls=" + Member.url(0),
+                "--log-level=info"));
+        return work.start("quoin", arguments, variables);
+    }
+
+    private static List<Integer> freePorts() throws IOException {
+        InetAddress host = InetAddress.ofLiteral(Member.HOST);
+        try (ServerSocket first = new ServerSocket(0, 1, host);
+                ServerSocket second = new ServerSocket(0, 1, host);
+                ServerSocket third = new ServerSocket(0, 1, host)) {
+            return List.of(first.getLocalPort(), second.getLocalPort(), third.getLocalPort());
+        }
+    }
+}

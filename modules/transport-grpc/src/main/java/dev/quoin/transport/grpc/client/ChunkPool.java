@@ -1,0 +1,166 @@
+package dev.quoin.transport.grpc.client;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.UnpooledDirectByteBuf;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pool of fixed-size chunks for large responses. An allocator would free the memory after a 50 MB list, and mapping
+ * and zeroing it again is slow. Each {@link #trim} frees half of the unused chunks.
+ *
+ * <p>The memory on loan is bounded. At the bound, responses are refused. Above half of it, responses should be streamed
+ * at the pace of the client.
+ *
+ * <p>Thread-safe.
+ */
+final class ChunkPool implements AutoCloseable {
+    /** The chunk size in bytes: the largest part of a response plus its prefix. */
+    static final int SIZE = (256 << 10) + 64;
+
+    /** Smaller buffers come from the allocator. */
+    private static final int SMALLEST = 128 << 10;
+
+    /** The maximum number of chunks on loan. */
+    private final int max;
+
+    private final int maxKept;
+
+    private final AtomicInteger lent = new AtomicInteger();
+
+    /**
+     * The free chunks, most recently returned first because those are still in the CPU caches. Guarded by itself. A 50
+     * MB list takes 200 chunks.
+     */
+    private final ArrayDeque<Chunk> free = new ArrayDeque<>();
+    /** The minimum number of free chunks since the last trim, which is the number that went unused. */
+    private int unused;
+
+    private boolean closed;
+
+    private record Chunk(Arena arena, MemorySegment memory) {
+        static Chunk allocate() {
+            Arena arena = Arena.ofShared();
+            return new Chunk(arena, arena.allocate(SIZE, 64));
+        }
+
+        void free() {
+            arena.close();
+        }
+    }
+
+    /**
+     * Creates an empty pool.
+     *
+     * @param maxBytes the limit on the total memory of large responses
+     */
+    ChunkPool(long maxBytes, Tuning tuning) {
+        max = Math.clamp(maxBytes / SIZE, 2, Integer.MAX_VALUE);
+        maxKept = Math.min(tuning.keptPieces(), max / 2);
+    }
+
+    /** Returns true if so much is on loan that further responses should not be assembled in memory. */
+    boolean isLow() {
+        return lent.get() > max / 2;
+    }
+
+    /** Returns true if lending a buffer of this size would exceed the bound. */
+    boolean isExhausted(int bytes) {
+        return bytes >= SMALLEST && lent.get() >= max;
+    }
+
+    /** Returns a buffer of exactly this capacity. Uses the allocator if the size does not suit a chunk. */
+    ByteBuf lend(ByteBufAllocator allocator, int bytes) {
+        if (bytes < SMALLEST || bytes > SIZE) {
+            return allocator.directBuffer(bytes, bytes);
+        }
+        lent.incrementAndGet();
+        Chunk chunk = take();
+        return new Lent(allocator, chunk == null ? Chunk.allocate() : chunk, bytes);
+    }
+
+    private @Nullable Chunk take() {
+        synchronized (free) {
+            Chunk chunk = free.pollFirst();
+            unused = Math.min(unused, free.size());
+            return chunk;
+        }
+    }
+
+    private void takeBack(Chunk chunk) {
+        lent.decrementAndGet();
+        synchronized (free) {
+            if (!closed && free.size() < maxKept) {
+                free.addFirst(chunk);
+                return;
+            }
+        }
+        chunk.free();
+    }
+
+    /** Frees half of the chunks that went unused since the last trim. */
+    void trim() {
+        List<Chunk> surplus = new ArrayList<>();
+        synchronized (free) {
+            for (int i = (unused + 1) / 2; i > 0; i--) {
+                surplus.add(free.removeLast());
+            }
+            unused = free.size();
+        }
+        surplus.forEach(Chunk::free);
+    }
+
+    /** Returns the number of free chunks. */
+    int kept() {
+        synchronized (free) {
+            return free.size();
+        }
+    }
+
+    /** Frees the pooled chunks. Chunks on loan are freed when they are returned. */
+    @Override
+    public void close() {
+        List<Chunk> kept;
+        synchronized (free) {
+            closed = true;
+            kept = List.copyOf(free);
+            free.clear();
+            unused = 0;
+        }
+        kept.forEach(Chunk::free);
+    }
+
+    /** A chunk on loan. It returns to the pool after its last part is sent. */
+    private final class Lent extends UnpooledDirectByteBuf {
+        private final Chunk chunk;
+
+        Lent(ByteBufAllocator allocator, Chunk chunk, int bytes) {
+            super(allocator, chunk.memory().asSlice(0, bytes).asByteBuffer(), bytes);
+            this.chunk = chunk;
+        }
+
+        // Netty passes an address to the socket. Without this one, it would ask the JVM for it on every frame.
+        @Override
+        public boolean hasMemoryAddress() {
+            return true;
+        }
+
+        @Override
+        public long memoryAddress() {
+            ensureAccessible();
+            return chunk.memory().address();
+        }
+
+        @Override
+        protected void deallocate() {
+            super.deallocate();
+            takeBack(chunk);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package dev.quoin.transport.http;
+
+import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.transport.ClientTransportContext;
+import dev.quoin.api.transport.PageHandler;
+import dev.quoin.api.transport.Pages;
+import dev.quoin.net.protocol.HeldMemory;
+import dev.quoin.transport.http.gateway.ResponseMemory;
+import dev.quoin.transport.http.gateway.Gateway;
+import dev.quoin.transport.http.wire.Exchange;
+import dev.quoin.transport.http.wire.HttpOptions;
+import dev.quoin.transport.http.wire.RequestBody;
+import dev.quoin.transport.http.wire.RequestHandler;
+import dev.quoin.transport.http.wire.RequestTarget;
+import java.net.URI;
+import java.net.URISyntaxException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entry point for all requests: checks access, normalizes the path, and routes to the gateway or to a page. Follows
+ * etcd's order of checks and its messages.
+ */
+final class RequestRouter implements RequestHandler {
+    private static final byte[] NO_BODY = {};
+    private static final String API = "/v3/";
+    private static final String OLD_API = "/v3beta/";
+
+    private final HostAndOriginPolicy visitors;
+    private final Pages pages;
+    private final @Nullable Gateway gateway;
+    private final boolean serves;
+    private final HeldMemory memory;
+    private final Authenticator authenticator;
+
+    RequestRouter(HttpOptions options, ClientTransportContext context) {
+        visitors = new HostAndOriginPolicy(options);
+        pages = context.pages();
+        authenticator = context.authenticator();
+        serves = !context.handler().methods().isEmpty();
+        memory = new HeldMemory(options.heldBytes());
+        gateway = serves && options.gateway()
+                ? new Gateway(context, memory, new ResponseMemory(options.responseBytes()))
+                : null;
+    }
+
+    @Override
+    public RequestBody begin(Exchange exchange) {
+        // Ports without the API serve probes and scrapers, not browsers.
+        if (serves && !visitors.admit(exchange)) {
+            return RequestBody.NONE;
+        }
+        RequestTarget target = exchange.target();
+        String plain = target.cleanPath();
+        if (gateway != null && plain.equals("/v3")) {
+            plain = API;
+        }
+        if (!plain.equals(target.path())) {
+            redirect(exchange, plain, target.rawQuery());
+            return RequestBody.NONE;
+        }
+        String path = serves && plain.startsWith(OLD_API) ? API + plain.substring(OLD_API.length()) : plain;
+        if (gateway != null && path.startsWith(API)) {
+            return gateway.begin(exchange, path);
+        }
+        return page(exchange, path);
+    }
+
+    /** Redirects to the normalized path, with an HTML link for human readers. */
+    private static void redirect(Exchange exchange, String path, String query) {
+        String location = encode(path) + (query.isEmpty() ? "" : "?" + query);
+        exchange.addHeader("Location", location);
+        if (exchange.method().equals("GET") || exchange.method().equals("HEAD")) {
+            String link = location.replace("&", "&amp;").replace("\"", "&#34;").replace("'", "&#39;");
+            exchange.respond(307, "text/html; charset=utf-8", "<a href=\"" + link + "\">Temporary Redirect</a>.\n\n");
+        } else {
+            exchange.respond(307, null, "");
+        }
+    }
+
+    /** Encodes a path again, because the decoded form may contain any character, including line breaks. */
+    private static String encode(String path) {
+        try {
+            return new URI(null, null, path, null).toASCIIString();
+        } catch (URISyntaxException e) {
+            return "/";
+        }
+    }
+
+    private RequestBody page(Exchange exchange, String path) {
+        PageHandler page = pages.page(path);
+        if (page == null) {
+            exchange.refuse(404, "404 page not found");
+            return RequestBody.NONE;
+        }
+        PageResponder response = new PageResponder(exchange, path, page, authenticator);
+        if (page.maxBodyBytes() > 0) {
+            return new PageBody(response, memory.share());
+        }
+        response.serve(NO_BODY, task -> {});
+        return RequestBody.NONE;
+    }
+}

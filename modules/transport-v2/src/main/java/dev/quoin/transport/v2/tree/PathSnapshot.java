@@ -1,0 +1,98 @@
+package dev.quoin.transport.v2.tree;
+
+import dev.quoin.protocol.rpc.Compare;
+import dev.quoin.transport.v2.answer.V2Error;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A snapshot of a path and its ancestor directories at one revision.
+ *
+ * @param steps the ancestor paths from the top down, then the path itself
+ * @param nodes the nodes of the steps that exist
+ */
+record PathSnapshot(Paths paths, String path, List<String> steps, Map<String, Node> nodes, long revision) {
+    /** Returns the node at the path, or null if there is none. */
+    @Nullable
+    Node self() {
+        return nodes.get(path);
+    }
+
+    /**
+     * Returns the node at the path, which must exist.
+     *
+     * @throws V2Error for the first step that is missing or is not a directory
+     */
+    Node existing() {
+        for (String step : steps) {
+            Node node = nodes.get(step);
+            if (node == null) {
+                throw new V2Error(V2Error.KEY_NOT_FOUND, step, revision);
+            }
+            if (step.equals(path)) {
+                return node;
+            }
+            requireDir(node);
+        }
+        throw new V2Error(V2Error.ROOT_READ_ONLY, Paths.ROOT, revision);
+    }
+
+    /**
+     * Checks that all existing ancestors are directories.
+     *
+     * @throws V2Error for an ancestor that is a file
+     */
+    void requireDirsAbove() {
+        for (String step : steps.subList(0, steps.size() - 1)) {
+            Node node = nodes.get(step);
+            if (node != null) {
+                requireDir(node);
+            }
+        }
+    }
+
+    private void requireDir(Node node) {
+        if (!node.isDir()) {
+            throw new V2Error(V2Error.NOT_DIR, node.path(), revision);
+        }
+    }
+
+    /** Returns the ancestors that do not exist. */
+    List<String> missingAbove() {
+        return steps.subList(0, steps.size() - 1).stream()
+                .filter(step -> !nodes.containsKey(step))
+                .toList();
+    }
+
+    /** Returns the ancestor directory that expires first, or null if none expires. */
+    @Nullable
+    Node firstExpiringAncestor() {
+        Node nearest = null;
+        for (String step : steps.subList(0, steps.size() - 1)) {
+            Node node = nodes.get(step);
+            if (node != null
+                    && node.lease() != 0
+                    && (nearest == null
+                            || node.entry().expires() < nearest.entry().expires())) {
+                nearest = node;
+            }
+        }
+        return nearest;
+    }
+
+    /** Returns comparisons that hold if no step has changed. */
+    List<Compare> unchanged() {
+        return steps.stream().map(this::unchanged).toList();
+    }
+
+    private Compare unchanged(String step) {
+        Node node = nodes.get(step);
+        return Compare.newBuilder()
+                .setKey(paths.key(step))
+                .setTarget(Compare.CompareTarget.MOD)
+                .setResult(Compare.CompareResult.EQUAL)
+                .setModRevision(node == null ? 0 : node.modified())
+                .build();
+    }
+}

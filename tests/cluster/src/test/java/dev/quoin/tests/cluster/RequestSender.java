@@ -1,0 +1,29 @@
+package dev.quoin.tests.cluster;
+
+import io.grpc.StatusRuntimeException;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Sends one client's requests to the members in turn. A failure fails the test, unless the test took that member down
+ * during the request or an election was running.
+ */
+record RequestSender(Client client, ElectionGaps gaps) {
+
+    /** Sends the request once. If the result is empty, the request may have been applied or may still be applied. */
+    <T> Optional<T> send(Function<MemberClient, T> request) {
+        Member member = client.nextMember();
+        long begun = System.nanoTime();
+        try {
+            T response = request.apply(client.to(member));
+            gaps.succeeded(begun);
+            return Optional.of(response);
+        } catch (StatusRuntimeException e) {
+            client.disconnect(member);
+            if (member.isUpSince(begun)) {
+                gaps.failed(member.name(), MemberClient.describe(e), begun);
+            }
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.quoin.tests.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.util.ArrayList;
+import java.util.List;
+import org.assertj.core.api.Assertions;
+
+/**
+ * A browser session on a member's console. Closing it fails the test if there was a page error, a script dialog or a
+ * request to another host.
+ */
+final class BrowserSession implements AutoCloseable {
+    private final BrowserContext context;
+    private final Page page;
+    private final String origin;
+    private final List<String> violations = new ArrayList<>();
+
+    BrowserSession(Chromium chromium, String origin) {
+        this(chromium, origin, new Browser.NewContextOptions());
+    }
+
+    BrowserSession(Chromium chromium, String origin, Browser.NewContextOptions options) {
+        this.origin = origin;
+        context = chromium.browser().newContext(options.setIgnoreHTTPSErrors(true));
+        context.setDefaultTimeout(Chromium.TIMEOUT_MILLIS);
+        page = context.newPage();
+        page.onPageError(error -> violations.add("error: " + error));
+        page.onDialog(dialog -> {
+            violations.add("dialog: " + dialog.message());
+            dialog.dismiss();
+        });
+        page.onRequest(request -> {
+            if (!request.url().startsWith(origin) && !request.url().startsWith("blob:" + origin)) {
+                violations.add("request to " + request.url());
+            }
+        });
+        page.onConsoleMessage(message -> {
+            if (message.text().contains("Content Security Policy")) {
+                violations.add("refused by the policy: " + message.text());
+            }
+        });
+    }
+
+    Page page() {
+        return page;
+    }
+
+    /** Opens a page of the console by its address, such as {@code keys}. */
+    BrowserSession open(String address) {
+        page.navigate(origin + "/console/#/" + address);
+        return this;
+    }
+
+    /** Opens a page through the navigation bar. */
+    void go(String title) {
+        link(title).click();
+    }
+
+    /** Fills in and submits the login form. */
+    void logIn(String name, String password) {
+        page.getByLabel("User", new Page.GetByLabelOptions().setExact(true)).fill(name);
+        page.getByLabel("Password").fill(password);
+        button("Log in").click();
+    }
+
+    Locator link(String name) {
+        return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name));
+    }
+
+    Locator button(String name) {
+        return page.getByRole(
+                AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    Locator item(String name) {
+        return page.getByRole(
+                AriaRole.TREEITEM, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    /** Accepts the confirmation dialog. */
+    void confirm(String yes) {
+        page.locator("dialog")
+                .getByRole(
+                        AriaRole.BUTTON,
+                        new Locator.GetByRoleOptions().setName(yes).setExact(true))
+                .click();
+    }
+
+    /** Waits until a text is visible. */
+    void awaitText(String text) {
+        assertThat(page.locator("quoin-shell").getByText(text).first()).isVisible();
+    }
+
+    /** Waits until a text is announced to screen readers. */
+    void awaitAnnouncement(String text) {
+        assertThat(page.locator("#said")).containsText(text);
+    }
+
+    @Override
+    public void close() {
+        context.close();
+        Assertions.assertThat(violations).isEmpty();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.quoin.tests.console;
+
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AuthEnableRequest;
+import dev.quoin.protocol.rpc.AuthUserAddRequest;
+import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
+import dev.quoin.protocol.rpc.AuthenticateRequest;
+import dev.quoin.protocol.rpc.AuthenticateResponse;
+import dev.quoin.testkit.auth.Authority;
+import dev.quoin.tests.harness.ApiClient;
+import io.grpc.Metadata;
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Starts clusters with TLS and a single user, root. */
+final class SecureClusters {
+    static final String PASSWORD = "r";
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+
+    private SecureClusters() {}
+
+    static Cluster start(Path directory) {
+        try {
+            Authority authority = Authority.named("ca");
+            Files.writeString(directory.resolve("ca.crt"), authority.pem());
+            authority.certificate("member").hosts("127.0.0.1").issue().write(directory, "member");
+            SslContext tls = GrpcSslContexts.forClient()
+                    .trustManager(authority.certificate())
+                    .build();
+            Cluster cluster = Cluster.secure(
+                    directory,
+                    spec -> spec.flag("--cert-file", directory + "/member.crt")
+                            .flag("--key-file", directory + "/member.key")
+                            .flag("--peer-cert-file", directory + "/member.crt")
+                            .flag("--peer-key-file", directory + "/member.key")
+                            .flag("--peer-trusted-ca-file", directory + "/ca.crt"));
+            cluster.reachBy(ports -> new ApiClient(ports, TIMEOUT, tls));
+            enableUsers(cluster);
+            Metadata login = new Metadata();
+            login.put(TOKEN, token(cluster));
+            cluster.reachBy(ports -> new ApiClient(ports, TIMEOUT, tls).with(login));
+            return cluster;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Adds the root user and enables authentication. */
+    static void enableUsers(Cluster cluster) {
+        cluster.call(
+                EtcdMethods.AUTH_USER_ADD,
+                AuthUserAddRequest.newBuilder()
+                        .setName("root")
+                        .setPassword(PASSWORD)
+                        .build());
+        cluster.call(
+                EtcdMethods.AUTH_USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
+        cluster.call(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+    }
+
+    private static String token(Cluster cluster) {
+        return ((AuthenticateResponse) cluster.call(
+                        EtcdMethods.AUTHENTICATE,
+                        AuthenticateRequest.newBuilder()
+                                .setName("root")
+                                .setPassword(PASSWORD)
+                                .build()))
+                .getToken();
+    }
+}

@@ -1,0 +1,136 @@
+package dev.quoin.tests.harness.postgres;
+
+import dev.quoin.tests.harness.BackgroundCommand;
+import dev.quoin.tests.harness.Command;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A PostgreSQL data directory and the commands that operate on it. PostgreSQL refuses to run as root, so the user
+ * {@code nobody} owns the directory if the tests run as root.
+ */
+final class PostgresDirectory {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int NOBODY = 65534;
+
+    private final PostgresPrograms programs;
+    private final Path directory;
+    private final Path data;
+
+    PostgresDirectory(PostgresPrograms programs) {
+        this.programs = programs;
+        try {
+            directory = Files.createTempDirectory("quoin-postgres-");
+            chown(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        data = directory.resolve("data");
+    }
+
+    PostgresPrograms programs() {
+        return programs;
+    }
+
+    private static void chown(Path path) throws IOException {
+        if ("root".equals(System.getProperty("user.name"))) {
+            Files.setAttribute(path, "unix:uid", NOBODY);
+            Files.setAttribute(path, "unix:gid", NOBODY);
+        }
+    }
+
+    void initialise(String user, String password) {
+        Path secret = directory.resolve("password");
+        try {
+            Files.writeString(secret, password + "\n");
+            chown(secret);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        run(command(
+                        "initdb",
+                        "--username=" + user,
+                        "--pwfile=" + secret,
+                        "--auth=scram-sha-256",
+                        "--no-locale",
+                        "--no-sync")
+                .with("LC_ALL", "C"));
+    }
+
+    /** Copies a running server's data to create a standby. */
+    void copy(String connection) {
+        delete(data);
+        run(command("pg_basebackup", "--dbname=" + connection, "--checkpoint=fast", "--no-sync"));
+        try {
+            Files.createFile(data.resolve("standby.signal"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Appends settings to the configuration. Later settings override earlier ones. */
+    void configure(Map<String, String> settings) {
+        StringBuilder lines = new StringBuilder();
+        settings.forEach((name, value) -> lines.append(name)
+                .append(" = '")
+                .append(value.replace("\\", "\\\\").replace("'", "''"))
+                .append("'\n"));
+        try {
+            Files.writeString(data.resolve("postgresql.conf"), lines, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Runs a {@code pg_ctl} command and waits for it to finish. */
+    void control(String what) {
+        run(command("pg_ctl", what));
+    }
+
+    BackgroundCommand server() {
+        return unprivileged(command("postgres").with("LC_ALL", "C")).background();
+    }
+
+    private Command command(String program, String... arguments) {
+        List<String> words =
+                new ArrayList<>(List.of(programs.bin().resolve(program).toString(), "-D", data.toString()));
+        words.addAll(List.of(arguments));
+        return new Command(words);
+    }
+
+    private static void run(Command command) {
+        unprivileged(command).run("", TIMEOUT).expectSuccess();
+    }
+
+    private static Command unprivileged(Command command) {
+        return command.unprivileged()
+                .orElseThrow(
+                        () -> new IllegalStateException("PostgreSQL does not run as root, and there is no setpriv"));
+    }
+
+    void delete() {
+        delete(directory);
+    }
+
+    private static void delete(Path path) {
+        if (!Files.exists(path)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(path)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.quoin.tests.simulation.planted;
+
+import dev.quoin.testkit.cluster.MemberFactory;
+import dev.quoin.testkit.planted.ReplacedClasses;
+import java.lang.reflect.InvocationTargetException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Creates members with a planted bug, by reloading the core, the consensus engine and the member factory with some
+ * classes replaced.
+ */
+final class BuggyMembers {
+    private static final List<String> RELOADED_PACKAGES =
+            List.of("dev.quoin.core.", "dev.quoin.consensus.", "dev.quoin.tests.simulation.");
+
+    private BuggyMembers() {}
+
+    /** Returns a factory for members that use the replaced classes. */
+    static MemberFactory members(Map<String, byte[]> replaced) {
+        ClassLoader classes = new ReplacedClasses(BuggyMembers.class.getClassLoader(), replaced, RELOADED_PACKAGES);
+        try {
+            return (MemberFactory) classes.loadClass("dev.quoin.tests.simulation.QuoinMembers")
+                    .getConstructor()
+                    .newInstance();
+        } catch (InvocationTargetException failed) {
+            throw new IllegalStateException(failed.getCause());
+        } catch (ReflectiveOperationException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}
