@@ -283,9 +283,9 @@ class MembershipTest {
         Peer peer = Peer.oneOfThree(builder -> {});
         assertThatThrownBy(() -> peer.node.applyConfChange(ConfChange.leave()))
                 .isInstanceOf(ConfChangeException.class)
-                .hasMessage("can't leave a non-joint config");
+                .hasMessage("there is no joint configuration to leave");
         assertThatThrownBy(() -> peer.node.applyConfChange(ConfChange.of(gone(1), gone(2), gone(3))))
-                .hasMessage("removed all voters");
+                .hasMessage("the change would leave no voter");
         assertThat(peer.node.config()).isEqualTo(ConfState.ofVoters(1, 2, 3));
     }
 

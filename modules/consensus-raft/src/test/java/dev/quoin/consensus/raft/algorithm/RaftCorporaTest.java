@@ -14,8 +14,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Compares the algorithm's output, including log lines, byte for byte with etcd's Raft test corpora. Skipped if they
- * are absent.
+ * Compares the algorithm's messages, states, entries and results with the test corpora of etcd-io/raft. The wording of
+ * log lines and errors is not compared. Skipped if the corpora are absent.
  */
 class RaftCorporaTest {
     private static final AtomicInteger PASSED = new AtomicInteger();
@@ -24,7 +24,7 @@ class RaftCorporaTest {
     @TestFactory
     Stream<DynamicTest> everyFileGivesItsOutput() {
         Optional<Path> folder = Corpora.folder();
-        assumeTrue(folder.isPresent(), "raft corpora are absent: set " + Corpora.LOCATION + " to their folder");
+        assumeTrue(folder.isPresent(), "raft corpora are absent: set " + Corpora.LOCATION + " to their directory");
         List<Path> interaction = Corpora.files(folder.get(), "interaction");
         List<Path> quorum = Corpora.files(folder.get(), "quorum");
         List<Path> confchange = Corpora.files(folder.get(), "confchange");
@@ -41,7 +41,7 @@ class RaftCorporaTest {
         if (Corpora.folder().isPresent()) {
             System.out.println("raft corpora: " + PASSED.get() + " of " + FILES + " files");
         } else {
-            System.out.println("raft corpora: skipped, set " + Corpora.LOCATION + " to their folder");
+            System.out.println("raft corpora: skipped, set " + Corpora.LOCATION + " to their directory");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.algorithm.confchange;
 
+import dev.quoin.consensus.raft.algorithm.confchange.ConfChangeException.Kind;
 import dev.quoin.consensus.raft.algorithm.message.ConfState;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressMap;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressTracker;
@@ -39,8 +40,8 @@ public final class Changer {
     /** Enters a joint configuration and applies the changes to the incoming voters (Raft thesis, section 4.3). */
     public Result enterJoint(boolean autoLeave, List<SingleChange> changes) {
         ConfigDraft draft = draft();
-        refuseIf(tracker.config().isJoint(), "config is already joint");
-        refuseIf(draft.voters().isEmpty(), "can't make a zero-voter config joint");
+        refuseIf(tracker.config().isJoint(), Kind.ALREADY_JOINT, "a joint configuration is already active");
+        refuseIf(draft.voters().isEmpty(), Kind.NO_OUTGOING_VOTERS, "a joint configuration needs outgoing voters");
         draft.splitVoters(autoLeave);
         draft.apply(changes);
         return draft.finish();
@@ -49,7 +50,7 @@ public final class Changer {
     /** Leaves the joint configuration, so that only the incoming voters form quorums. */
     public Result leaveJoint() {
         ConfigDraft draft = draft();
-        refuseIf(!tracker.config().isJoint(), "can't leave a non-joint config");
+        refuseIf(!tracker.config().isJoint(), Kind.NOT_JOINT, "there is no joint configuration to leave");
         draft.joinVoters();
         return draft.finish();
     }
@@ -60,11 +61,12 @@ public final class Changer {
      */
     public Result simple(List<SingleChange> changes) {
         ConfigDraft draft = draft();
-        refuseIf(tracker.config().isJoint(), "can't apply simple config change in joint config");
+        refuseIf(tracker.config().isJoint(), Kind.SIMPLE_WHILE_JOINT, "the joint configuration must be left first");
         draft.apply(changes);
         refuseIf(
                 draft.voters().differences(tracker.config().voters()) > 1,
-                "more than one voter changed without entering joint config");
+                Kind.SEVERAL_VOTERS,
+                "changing several voters at once requires a joint configuration");
         return draft.finish();
     }
 
@@ -73,9 +75,9 @@ public final class Changer {
         return new ConfigDraft(tracker, lastIndex);
     }
 
-    private static void refuseIf(boolean wrong, String why) {
+    private static void refuseIf(boolean wrong, Kind kind, String why) {
         if (wrong) {
-            throw new ConfChangeException(why);
+            throw new ConfChangeException(kind, why);
         }
     }
 }

@@ -7,7 +7,37 @@ package dev.quoin.consensus.raft.algorithm.confchange;
 public final class ConfChangeException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    public ConfChangeException(String message) {
+    private final Kind kind;
+
+    /** The rule that a change violates. */
+    public enum Kind {
+        /** The change enters a joint configuration while one is active. */
+        ALREADY_JOINT,
+        /** The change leaves a joint configuration while none is active. */
+        NOT_JOINT,
+        /** The change is a simple one, but a joint configuration is active. */
+        SIMPLE_WHILE_JOINT,
+        /** The change enters a joint configuration from a configuration without voters. */
+        NO_OUTGOING_VOTERS,
+        /** The change is a simple one, but affects several voters. */
+        SEVERAL_VOTERS,
+        /** The change leaves no voter. */
+        NO_VOTERS_LEFT,
+        /** The change cannot be decoded, or the configuration is inconsistent. */
+        MALFORMED
+    }
+
+    ConfChangeException(String message) {
+        this(Kind.MALFORMED, message);
+    }
+
+    ConfChangeException(Kind kind, String message) {
         super(message);
+        this.kind = kind;
+    }
+
+    /** Returns the violated rule. */
+    public Kind kind() {
+        return kind;
     }
 }

@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.algorithm.confchange;
 
+import dev.quoin.consensus.raft.algorithm.confchange.ConfChangeException.Kind;
 import dev.quoin.consensus.raft.algorithm.message.ConfState;
 import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
 import dev.quoin.consensus.raft.algorithm.tracker.Progress;
@@ -62,7 +63,7 @@ final class ConfigDraft {
             }
         }
         if (voters.isEmpty()) {
-            throw new ConfChangeException("removed all voters");
+            throw new ConfChangeException(Kind.NO_VOTERS_LEFT, "the change would leave no voter");
         }
     }
 
@@ -129,7 +130,7 @@ final class ConfigDraft {
     private Progress require(long id) {
         Progress found = progress.get(id);
         if (found == null) {
-            throw new ConfChangeException("no progress for " + Long.toUnsignedString(id));
+            throw new ConfChangeException("missing replication state of member " + Long.toUnsignedString(id));
         }
         return found;
     }

@@ -28,7 +28,7 @@ final class ConfChangeCommands {
             };
             tracker.switchTo(result.config(), result.progress());
         } catch (ConfChangeException refused) {
-            return refused.getMessage();
+            return Expectations.error(refused.kind());
         }
         return tracker.config() + "\n" + tracker.progress();
     }

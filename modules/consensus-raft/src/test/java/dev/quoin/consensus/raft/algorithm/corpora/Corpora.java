@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ObjIntConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Finds the corpora and runs their files. */
@@ -42,9 +43,9 @@ public final class Corpora {
      */
     public static void run(Path file, ObjIntConsumer<RaftNode> setElectionTimeout) {
         switch (file.getParent().getFileName().toString()) {
-            case "interaction" -> CorpusFile.run(file, new InteractionCommands(setElectionTimeout)::handle);
-            case "quorum" -> CorpusFile.run(file, QuorumCommands::handle);
-            case "confchange" -> CorpusFile.run(file, new ConfChangeCommands()::handle);
+            case "interaction" -> CorpusFile.run(file, new InteractionCommands(setElectionTimeout)::handle, Expectations::interaction);
+            case "quorum" -> CorpusFile.run(file, QuorumCommands::handle, UnaryOperator.identity());
+            case "confchange" -> CorpusFile.run(file, new ConfChangeCommands()::handle, Expectations::confChange);
             default -> throw new IllegalArgumentException("no corpus: " + file);
         }
     }

@@ -9,13 +9,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * A file of cases: {@code command args}, input lines, {@code ----}, output up to a blank line. Output that contains
- * blank lines stands between doubled separators. Lines that begin with {@code #} are comments; a command line that ends
- * with a backslash goes on in the next.
+ * blank lines is enclosed in doubled separators. Lines that begin with {@code #} are comments; a command line that ends
+ * with a backslash continues on the next line.
  */
 public final class CorpusFile {
     private static final String SEPARATOR = "----";
@@ -38,9 +39,10 @@ public final class CorpusFile {
     /**
      * Runs all cases of a file.
      *
+     * @param normalize converts a case's expected output to the form that the handler returns
      * @throws AssertionError at the first case whose output differs from the expected one
      */
-    static void run(Path path, Function<Directive, String> handler) {
+    static void run(Path path, Function<Directive, String> handler, UnaryOperator<String> normalize) {
         List<Directive> directives = new CorpusFile(path).read();
         if (directives.isEmpty()) {
             throw new AssertionError(path + " holds no cases");
@@ -50,9 +52,10 @@ public final class CorpusFile {
             if (!actual.isEmpty() && !actual.endsWith("\n")) {
                 actual += "\n";
             }
-            if (!actual.equals(directive.expected())) {
+            String expected = normalize.apply(directive.expected());
+            if (!actual.equals(expected)) {
                 throw new AssertionError("%s:%d %s\nexpected:\n%s\nbut was:\n%s"
-                        .formatted(path, directive.line(), directive.command(), directive.expected(), actual));
+                        .formatted(path, directive.line(), directive.command(), expected, actual));
             }
         }
     }

@@ -29,6 +29,21 @@ final class InteractionCommands {
     }
 
     String handle(Directive directive) {
+        // The absence of a log line proves that nothing changed only if the case was recorded with INFO lines.
+        boolean fullyLogged = out.includesInfo()
+                && directive.arguments().stream().noneMatch(argument -> argument.key().equals("log-level"));
+        List<LoggedState> states = env.members.stream()
+                .map(member -> fullyLogged ? new LoggedState(member.node) : new LoggedState())
+                .toList();
+        String output = output(directive);
+        for (int i = 0; i < env.members.size(); i++) {
+            LoggedState state = i < states.size() ? states.get(i) : new LoggedState();
+            state.check(directive, env.members.get(i).node);
+        }
+        return output;
+    }
+
+    private String output(Directive directive) {
         String error = run(directive);
         if (error != null && out.quiet()) {
             return error;
@@ -81,7 +96,7 @@ final class InteractionCommands {
     }
 
     private static @Nullable String error(StepResult result) {
-        return result == StepResult.OK ? null : result.toString();
+        return result == StepResult.OK ? null : Expectations.error(result);
     }
 
     private void compact(Directive d) {

@@ -55,7 +55,7 @@ final class Network {
     private void deliver(Message message) {
         StepResult result = members.get((int) message.to() - 1).node.step(message);
         if (result != StepResult.OK) {
-            out.printLine(result.toString());
+            out.printLine(Expectations.error(result));
         }
     }
 

@@ -4,7 +4,7 @@ import dev.quoin.consensus.raft.algorithm.trace.Tracer;
 import java.util.List;
 import java.util.Locale;
 
-/** Collects the output of a case: the members' log lines and the commands' own output. */
+/** Collects the output of a case. Log lines are formatted, which checks their format strings, and then discarded. */
 final class Output implements Tracer {
     private static final List<String> LEVELS = List.of("DEBUG", "INFO", "WARN", "ERROR", "FATAL", "NONE");
 
@@ -12,20 +12,23 @@ final class Output implements Tracer {
     private int level;
 
     @Override
-    public boolean enabled(Level asked) {
-        return level <= asked.ordinal();
+    public boolean enabled(Level severity) {
+        return true;
     }
 
     @Override
-    public void trace(Level asked, String line) {
-        text.append(asked).append(' ').append(line).append('\n');
+    public void trace(Level severity, String line) {}
+
+    /** Returns true if the corpus has INFO lines at the current level. */
+    boolean includesInfo() {
+        return level <= LEVELS.indexOf("INFO");
     }
 
-    /** Sets the lowest level that is printed; {@code NONE} silences everything else too. */
+    /** Sets the corpus's log level. {@code NONE} also silences the output of commands. */
     void level(String name) {
         level = LEVELS.indexOf(name.toUpperCase(Locale.ROOT));
         if (level < 0) {
-            throw new IllegalArgumentException("log levels must be either of " + LEVELS);
+            throw new IllegalArgumentException("unknown log level " + name + "; expected one of " + LEVELS);
         }
     }
 

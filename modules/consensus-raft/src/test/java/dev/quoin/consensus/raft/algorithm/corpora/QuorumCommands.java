@@ -54,7 +54,7 @@ final class QuorumCommands {
         order.addAll(idsJoint);
         List<Long> distinct = order.stream().distinct().toList();
         if (distinct.size() != given.size()) {
-            throw new IllegalArgumentException("mismatched input for voters " + distinct + ": " + given);
+            throw new IllegalArgumentException("expected one value for each of " + distinct + ", got " + given);
         }
         for (int i = 0; i < given.size(); i++) {
             if (!given.get(i).equals("_")) {
