@@ -39,7 +39,7 @@ final class Acknowledgements {
      */
     private void onRejected(AppendResponse answer, Progress follower) {
         raft.trace.debug(
-                "%x received MsgAppResp(rejected, hint: (index %d, term %d)) from %x for index %d",
+                "%x: append rejected with hint index %d, hint term %d by %x; previous index was %d",
                 raft.id, answer.hintIndex(), answer.hintTerm(), answer.from(), answer.index());
         long hint = answer.hintIndex();
         if (answer.hintTerm() > 0) {
@@ -48,7 +48,7 @@ final class Acknowledgements {
             hint = conflicts.lastPossibleMatch(hint, answer.hintTerm());
         }
         if (follower.maybeDecreaseTo(answer.index(), hint)) {
-            raft.trace.debug("%x decreased progress of %x to [%s]", raft.id, answer.from(), follower);
+            raft.trace.debug("%x moved the next index of %x back: %s", raft.id, answer.from(), follower);
             if (follower.state() == ProgressState.REPLICATE) {
                 follower.becomeProbe();
             }
@@ -85,7 +85,7 @@ final class Acknowledgements {
                 // contains the next entry that it needs.
                 if (follower.match() + 1 >= raft.log.firstIndex()) {
                     raft.trace.debug(
-                            "%x recovered from needing snapshot, resumed sending replication messages to %x [%s]",
+                            "%x resumes appends to %x, which no longer needs a snapshot: %s",
                             raft.id, answer.from(), follower);
                     follower.becomeProbe();
                     follower.becomeReplicate();
@@ -108,7 +108,7 @@ final class Acknowledgements {
         if (follower.state() == ProgressState.REPLICATE) {
             follower.becomeProbe();
         }
-        raft.trace.debug("%x failed to send message to %x because it is unreachable [%s]", raft.id, from, follower);
+        raft.trace.debug("%x was notified that %x is unreachable: %s", raft.id, from, follower);
     }
 
     /**
@@ -124,7 +124,7 @@ final class Acknowledgements {
         }
         follower.becomeProbe();
         raft.trace.debug(
-                "%x snapshot %s, resumed sending replication messages to %x [%s]",
+                "%x: snapshot transfer %s, probing %x next: %s",
                 raft.id, delivered ? "succeeded" : "failed", from, follower);
         follower.pause();
     }

@@ -26,10 +26,10 @@ final class AutoLeave {
         }
         StepResult result = proposals.propose(List.of(ConfChangeCodec.proposal(ConfChange.leave())));
         if (result == StepResult.OK) {
-            raft.trace.info("initiating automatic transition out of joint configuration %s", raft.tracker.config());
+            raft.trace.info("proposed to leave the joint configuration %s", raft.tracker.config());
         } else {
             raft.trace.debug(
-                    "not initiating automatic transition out of joint configuration %s: %s",
+                    "cannot propose to leave the joint configuration %s yet: %s",
                     raft.tracker.config(), result);
         }
     }

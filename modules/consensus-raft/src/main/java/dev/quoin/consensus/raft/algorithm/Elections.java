@@ -25,15 +25,15 @@ final class Elections {
     /** Starts a campaign if this member is eligible. */
     void begin(Campaign kind) {
         if (raft.isLeader()) {
-            raft.trace.debug("%x ignoring MsgHup because already leader", raft.id);
+            raft.trace.debug("%x does not campaign: it is the leader", raft.id);
         } else if (!raft.promotable()) {
-            raft.trace.warn("%x is unpromotable and can not campaign", raft.id);
+            raft.trace.warn("%x does not campaign: it is not a voter, or it is installing a snapshot", raft.id);
         } else if (hasUnappliedConfChange()) {
             raft.trace.warn(
-                    "%x cannot campaign at term %d since there are still pending configuration changes to apply",
+                    "%x does not campaign in term %d: a committed membership change is not applied yet",
                     raft.id, raft.term);
         } else {
-            raft.trace.info("%x is starting a new election at term %d", raft.id, raft.term);
+            raft.trace.info("%x starts a campaign from term %d", raft.id, raft.term);
             campaign(kind);
         }
     }
@@ -72,7 +72,7 @@ final class Elections {
         VoteRequest request = new VoteRequest(
                 raft.id, voter, term, kind == Campaign.PRE_ELECTION, lastIndex, lastTerm, kind == Campaign.TRANSFER);
         raft.trace.info(
-                "%x [logterm: %d, index: %d] sent %s request to %x at term %d",
+                "%x (last term %d, last index %d) sends %s to %x in term %d",
                 raft.id, lastTerm, lastIndex, request.type(), voter, raft.term);
         raft.outbox.send(request);
     }
@@ -86,11 +86,11 @@ final class Elections {
             return;
         }
         raft.trace.info(
-                "%x received %s%s from %x at term %d",
-                raft.id, answer.type(), answer.reject() ? " rejection" : "", answer.from(), raft.term);
+                "%x got %s (%s) from %x in term %d",
+                raft.id, answer.type(), answer.reject() ? "rejected" : "granted", answer.from(), raft.term);
         raft.tracker.votes().record(answer.from(), !answer.reject());
         raft.trace.info(
-                "%x has received %d %s votes and %d vote rejections",
+                "%x counts %d in favor (%s) and %d against",
                 raft.id, raft.tracker.count(Ballot.GRANTED), answer.type(), raft.tracker.count(Ballot.REJECTED));
         conclude();
         learnCommit(answer);

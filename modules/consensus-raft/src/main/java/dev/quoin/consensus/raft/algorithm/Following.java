@@ -30,7 +30,7 @@ final class Following {
     void onAppend(Append append) {
         if (!wellFormed(append)) {
             raft.trace.warn(
-                    "%x ignored a malformed MsgApp from %x [logterm: %d, index: %d]",
+                    "%x ignored a malformed append from %x (previous term %d, previous index %d)",
                     raft.id, append.from(), append.prevTerm(), append.prevIndex());
         } else if (append.prevIndex() < log.committed()) {
             accept(append, log.committed());
@@ -71,7 +71,7 @@ final class Following {
         }
         long first = entries.get(known).index();
         if (first <= log.committed()) {
-            throw raft.trace.fatal("entry %d conflict with committed entry [committed(%d)]", first, log.committed());
+            throw raft.trace.fatal("the leader sent a different entry at index %d, but the commit index is %d", first, log.committed());
         }
         log.append(known == 0 ? entries : entries.subList(known, entries.size()));
     }
@@ -82,7 +82,7 @@ final class Following {
      */
     private void reject(Append append) {
         raft.trace.debug(
-                "%x [logterm: %d, index: %d] rejected MsgApp [logterm: %d, index: %d] from %x",
+                "%x has term %d at index %d, so it rejects an append after term %d, index %d from %x",
                 raft.id,
                 Math.max(log.term(append.prevIndex()), 0),
                 append.prevIndex(),
@@ -105,8 +105,8 @@ final class Following {
         Snapshot snapshot = message.snapshot();
         boolean restored = restore(snapshot);
         raft.trace.info(
-                "%x [commit: %d] %s snapshot [index: %d, term: %d]",
-                raft.id, log.committed(), restored ? "restored" : "ignored", snapshot.index(), snapshot.term());
+                "%x (commit index %d) %s the snapshot at index %d, term %d",
+                raft.id, log.committed(), restored ? "accepted" : "did not install", snapshot.index(), snapshot.term());
         accept(message.from(), restored ? log.lastIndex() : log.committed());
     }
 
@@ -119,24 +119,24 @@ final class Following {
             return false;
         }
         if (raft.role != Role.FOLLOWER) {
-            raft.trace.warn("%x attempted to restore snapshot as leader; should never happen", raft.id);
+            raft.trace.warn("%x refused a snapshot because it is not a follower", raft.id);
             roles.becomeFollower(raft.term + 1, RaftState.NONE);
             return false;
         }
         if (!snapshot.confState().contains(raft.id)) {
             raft.trace.warn(
-                    "%x attempted to restore snapshot but it is not in the ConfState %s; should never happen",
+                    "%x refused a snapshot whose configuration does not include it: %s",
                     raft.id, snapshot.confState());
             return false;
         }
         if (log.matches(snapshot.index(), snapshot.term())) {
-            traceEnd("fast-forwarded commit to", snapshot);
+            traceEnd("already has the entries of", snapshot);
             log.commitTo(snapshot.index());
             return false;
         }
         log.restore(snapshot);
         memberships.restore(snapshot.confState());
-        traceEnd("restored", snapshot);
+        traceEnd("replaced its log with", snapshot);
         return true;
     }
 
@@ -152,7 +152,7 @@ final class Following {
 
     private void traceEnd(String what, Snapshot snapshot) {
         raft.trace.info(
-                "%x [commit: %d, lastindex: %d, lastterm: %d] %s snapshot [index: %d, term: %d]",
+                "%x (commit index %d, last index %d, last term %d) %s the snapshot at index %d, term %d",
                 raft.id, log.committed(), log.lastIndex(), log.lastTerm(), what, snapshot.index(), snapshot.term());
     }
 }

@@ -29,7 +29,7 @@ final class LeaderLog {
     boolean append(List<Entry> entries) {
         if (!takeRoom(Entry.payloadSize(entries))) {
             raft.trace.warn(
-                    "%x appending new entries to log would exceed uncommitted entry size limit; dropping proposal",
+                    "%x dropped a proposal: the limit on uncommitted bytes is reached",
                     raft.id);
             return false;
         }

@@ -40,7 +40,7 @@ final class Memberships {
 
     private ConfState switchTo(Changer.Result next) {
         raft.tracker.switchTo(next.config(), next.progress());
-        raft.trace.info("%x switched to configuration %s", raft.id, next.config());
+        raft.trace.info("%x now uses the configuration %s", raft.id, next.config());
         if (raft.isLeader()) {
             leadOn(next.config());
         }

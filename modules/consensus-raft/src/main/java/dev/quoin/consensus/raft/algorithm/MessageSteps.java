@@ -64,7 +64,7 @@ final class MessageSteps {
         }
         Progress sender = raft.tracker.progress(message.from());
         if (sender == null) {
-            raft.trace.debug("%x no progress available for %x", raft.id, message.from());
+            raft.trace.debug("%x ignored input about %x, which is not a member", raft.id, message.from());
         } else {
             learn(message, sender);
         }
@@ -102,7 +102,7 @@ final class MessageSteps {
             parts.elections.onVoteResponse(answer);
         } else if (message instanceof TimeoutNow) {
             raft.trace.debug(
-                    "%x [term %d state %s] ignored MsgTimeoutNow from %x",
+                    "%x (term %d, %s) is already campaigning and ignored a leadership transfer from %x",
                     raft.id, raft.term, raft.role, message.from());
         }
         return StepResult.OK;
@@ -125,7 +125,7 @@ final class MessageSteps {
             parts.elections.learnCommit(answer);
         } else if (message instanceof TimeoutNow) {
             raft.trace.info(
-                    "%x [term %d] received MsgTimeoutNow from %x and starts an election to get leadership.",
+                    "%x (term %d) was asked by %x to take over leadership",
                     raft.id, raft.term, message.from());
             parts.elections.begin(Campaign.TRANSFER);
         }
@@ -152,7 +152,7 @@ final class MessageSteps {
         }
         if (raft.config.disableProposalForwarding()) {
             raft.trace.info(
-                    "%x not forwarding to leader %x at term %d; dropping proposal", raft.id, raft.lead, raft.term);
+                    "%x dropped a proposal for leader %x in term %d: forwarding is disabled", raft.id, raft.lead, raft.term);
             return StepResult.PROPOSAL_DROPPED;
         }
         raft.outbox.send(new Propose(sender(proposal), raft.lead, proposal.entries()));
@@ -161,7 +161,7 @@ final class MessageSteps {
 
     private void forward(TransferLeader request) {
         if (raft.lead == RaftState.NONE) {
-            raft.trace.info("%x no leader at term %d; dropping leader transfer msg", raft.id, raft.term);
+            raft.trace.info("%x dropped a leadership transfer request: no leader is known in term %d", raft.id, raft.term);
             return;
         }
         raft.outbox.send(new TransferLeader(sender(request), raft.lead, raft.term));
@@ -169,7 +169,7 @@ final class MessageSteps {
 
     private void forward(ReadIndex request) {
         if (raft.lead == RaftState.NONE) {
-            raft.trace.info("%x no leader at term %d; dropping index reading msg", raft.id, raft.term);
+            raft.trace.info("%x dropped a read index request: no leader is known in term %d", raft.id, raft.term);
             return;
         }
         // A request forwarded for another member must not carry this member's term as a confirmation of the leader.
@@ -182,7 +182,7 @@ final class MessageSteps {
     }
 
     private StepResult dropProposal() {
-        raft.trace.info("%x no leader at term %d; dropping proposal", raft.id, raft.term);
+        raft.trace.info("%x dropped a proposal: no leader is known in term %d", raft.id, raft.term);
         return StepResult.PROPOSAL_DROPPED;
     }
 }

@@ -39,7 +39,7 @@ final class Outbox {
             return;
         }
         if (message.to() == ownId) {
-            throw new IllegalStateException("message should not be self-addressed when sending " + message.type());
+            throw new IllegalStateException("a member cannot send itself a " + message.type());
         }
         now.add(message);
     }

@@ -55,7 +55,7 @@ final class Proposals {
 
     private StepResult append(Entry[] entries) {
         if (entries.length == 0) {
-            throw new IllegalArgumentException("a proposal without entries");
+            throw new IllegalArgumentException("a proposal needs at least one entry");
         }
         if (!leaderLog.append(Arrays.asList(entries))) {
             return StepResult.PROPOSAL_DROPPED;
@@ -71,7 +71,7 @@ final class Proposals {
     private boolean closed() {
         if (raft.leadTransferee != RaftState.NONE) {
             raft.trace.debug(
-                    "%x [term %d] transfer leadership to %x is in progress; dropping proposal",
+                    "%x dropped a proposal in term %d: it is transferring leadership to %x",
                     raft.id, raft.term, raft.leadTransferee);
             return true;
         }
@@ -90,13 +90,13 @@ final class Proposals {
         try {
             change = ConfChangeCodec.decode(entry);
         } catch (ConfChangeException damaged) {
-            raft.trace.warn("%x dropping unreadable conf change: %s", raft.id, damaged.getMessage());
+            raft.trace.warn("%x dropped a membership change that it cannot decode: %s", raft.id, damaged.getMessage());
             return null;
         }
         String refusal = refusal(change);
         if (refusal != null && !raft.config.disableConfChangeValidation()) {
             raft.trace.info(
-                    "%x ignoring conf change %s at config %s: %s", raft.id, change, raft.tracker.config(), refusal);
+                    "%x replaced the membership change %s with an empty entry (configuration %s): %s", raft.id, change, raft.tracker.config(), refusal);
             return EMPTY;
         }
         raft.pendingConfIndex = index;
@@ -108,11 +108,11 @@ final class Proposals {
         boolean joint = raft.tracker.config().isJoint();
         boolean leaves = change.changes().isEmpty();
         if (raft.pendingConfIndex > applied) {
-            return "possible unapplied conf change at index " + raft.pendingConfIndex + " (applied to " + applied + ")";
+            return "an earlier change may be pending up to index " + raft.pendingConfIndex + " (applied index " + applied + ")";
         }
         if (joint && !leaves) {
-            return "must transition out of joint config first";
+            return "the joint configuration must be left first";
         }
-        return !joint && leaves ? "not in joint state; refusing empty conf change" : null;
+        return !joint && leaves ? "there is no joint configuration to leave" : null;
     }
 }

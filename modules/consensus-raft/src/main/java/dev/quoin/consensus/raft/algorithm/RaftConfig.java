@@ -71,20 +71,20 @@ public record RaftConfig(
      * @throws IllegalArgumentException for the first invalid setting
      */
     public RaftConfig {
-        require(id != 0, "cannot use none as id");
+        require(id != 0, "the member ID must not be 0");
         require(
                 id != StorageResponse.LOG_THREAD && id != StorageResponse.APPLY_THREAD,
-                "cannot use local target as id");
-        require(heartbeatTick > 0, "heartbeat tick must be greater than 0");
-        require(electionTick > heartbeatTick, "election tick must be greater than heartbeat tick");
-        require(maxSizePerMessage >= 0, "max message size must not be negative");
-        require(maxCommittedSizePerReady > 0, "max committed size per ready must be greater than 0");
-        require(maxUncommittedSize > 0, "max uncommitted size must be greater than 0");
-        require(maxInflightMessages > 0, "max inflight messages must be greater than 0");
-        require(maxInflightBytes >= maxSizePerMessage, "max inflight bytes must be >= max message size");
+                "the member ID is reserved for the log and apply threads");
+        require(heartbeatTick > 0, "heartbeatTick must be positive");
+        require(electionTick > heartbeatTick, "electionTick must exceed heartbeatTick");
+        require(maxSizePerMessage >= 0, "maxSizePerMessage must not be negative");
+        require(maxCommittedSizePerReady > 0, "maxCommittedSizePerReady must be positive");
+        require(maxUncommittedSize > 0, "maxUncommittedSize must be positive");
+        require(maxInflightMessages > 0, "maxInflightMessages must be positive");
+        require(maxInflightBytes >= maxSizePerMessage, "maxInflightBytes must be at least maxSizePerMessage");
         require(
                 readOnlyOption != ReadOnlyOption.LEASE_BASED || checkQuorum,
-                "CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased");
+                "lease-based reads require checkQuorum");
     }
 
     /**

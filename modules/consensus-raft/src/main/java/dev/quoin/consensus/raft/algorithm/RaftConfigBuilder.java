@@ -160,7 +160,7 @@ public final class RaftConfigBuilder {
     public RaftConfig build() {
         IntUnaryOperator random = randomInt;
         if (random == null) {
-            throw new IllegalArgumentException("a source of random numbers is needed");
+            throw new IllegalArgumentException("randomInt must be set");
         }
         return new RaftConfig(
                 id,

@@ -48,10 +48,10 @@ public final class RaftNode {
      */
     public void bootstrap(List<Entry> changes) {
         if (changes.isEmpty()) {
-            throw new IllegalArgumentException("must provide at least one peer to bootstrap");
+            throw new IllegalArgumentException("a new cluster needs at least one initial member");
         }
         if (raft.log.lastIndex() != 0) {
-            throw new IllegalStateException("can't bootstrap a nonempty storage");
+            throw new IllegalStateException("cannot initialize a new cluster: the log already has entries");
         }
         parts.readyAssembly.assumeNothingStored();
         parts.roles.becomeFollower(1, RaftState.NONE);
@@ -309,7 +309,7 @@ public final class RaftNode {
         }
         Progress follower = raft.tracker.progress(peer);
         if (follower == null) {
-            raft.trace.debug("%x no progress available for %x", raft.id, peer);
+            raft.trace.debug("%x ignored input about %x, which is not a member", raft.id, peer);
         }
         return follower;
     }
@@ -319,7 +319,7 @@ public final class RaftNode {
                 .mapToObj(Long::toHexString)
                 .collect(Collectors.joining(","));
         raft.trace.info(
-                "newRaft %x [peers: [%s], term: %d, commit: %d, applied: %d, lastindex: %d, lastterm: %d]",
+                "%x starts with voters [%s], term %d, commit index %d, applied index %d, last index %d, last term %d",
                 raft.id, voters, raft.term, committed(), applied(), lastIndex(), raft.log.lastTerm());
     }
 

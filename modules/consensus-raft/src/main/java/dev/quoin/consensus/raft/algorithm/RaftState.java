@@ -58,7 +58,7 @@ final class RaftState {
     void restore(HardState state, long applied) {
         if (state.commit() > log.lastIndex()) {
             throw trace.fatal(
-                    "%x state.commit %d is out of range [%d, %d]",
+                    "%x has a stored commit index of %d, but its log covers only %d to %d",
                     id, state.commit(), log.committed(), log.lastIndex());
         }
         log.commitTo(Math.max(state.commit(), applied));

@@ -62,7 +62,7 @@ final class ReadyAssembly {
 
     Ready take() {
         if (!stepsOnAdvance.isEmpty()) {
-            throw raft.trace.fatal("two accepted Ready structs without call to Advance");
+            throw raft.trace.fatal("ready() was called again before advance()");
         }
         List<Entry> entries = log.nextEntries();
         Snapshot snapshot = log.nextSnapshot();
@@ -91,7 +91,7 @@ final class ReadyAssembly {
     /** Returns the local messages that were deferred until the last {@link Ready} was processed. */
     List<Message> advance() {
         if (async) {
-            throw raft.trace.fatal("Advance must not be called when using AsyncStorageWrites");
+            throw raft.trace.fatal("advance() is only for synchronous storage writes");
         }
         List<Message> steps = stepsOnAdvance;
         stepsOnAdvance = List.of();

@@ -218,23 +218,23 @@ final class Replication {
 
     private boolean sendSnapshot(long to, Progress follower) {
         if (!follower.isRecentActive()) {
-            raft.trace.debug("ignore sending snapshot to %x since it is not recently active", to);
+            raft.trace.debug("postponed the snapshot for %x, which has not responded recently", to);
             return false;
         }
         Snapshot snapshot = raft.log.snapshot();
         if (snapshot == null) {
             raft.trace.debug(
-                    "%x failed to send snapshot to %x because snapshot is temporarily unavailable", raft.id, to);
+                    "%x has no snapshot ready for %x yet", raft.id, to);
             return false;
         }
         if (snapshot.isEmpty()) {
-            throw raft.trace.fatal("need non-empty snapshot");
+            throw raft.trace.fatal("storage returned an empty snapshot");
         }
         raft.trace.debug(
-                "%x [firstindex: %d, commit: %d] sent snapshot[index: %d, term: %d] to %x [%s]",
+                "%x (first index %d, commit index %d) sends the snapshot at index %d, term %d to %x: %s",
                 raft.id, raft.log.firstIndex(), raft.log.committed(), snapshot.index(), snapshot.term(), to, follower);
         follower.becomeSnapshot(snapshot.index());
-        raft.trace.debug("%x paused sending replication messages to %x [%s]", raft.id, to, follower);
+        raft.trace.debug("%x suspends appends to %x during the snapshot transfer: %s", raft.id, to, follower);
         raft.outbox.send(new InstallSnapshot(raft.id, to, raft.term, snapshot));
         return true;
     }

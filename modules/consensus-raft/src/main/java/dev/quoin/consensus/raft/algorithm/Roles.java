@@ -26,7 +26,7 @@ final class Roles {
 
     /** Increments the term and votes for this member. */
     void becomeCandidate() {
-        refuseIf(raft.role == Role.LEADER, "invalid transition [leader -> candidate]");
+        refuseIf(raft.role == Role.LEADER, "a leader cannot become a candidate");
         reset(raft.term + 1);
         raft.vote = raft.id;
         raft.role = Role.CANDIDATE;
@@ -38,7 +38,7 @@ final class Roles {
      * 9.6).
      */
     void becomePreCandidate() {
-        refuseIf(raft.role == Role.LEADER, "invalid transition [leader -> pre-candidate]");
+        refuseIf(raft.role == Role.LEADER, "a leader cannot become a pre-candidate");
         raft.tracker.votes().reset();
         raft.lead = RaftState.NONE;
         raft.role = Role.PRE_CANDIDATE;
@@ -46,12 +46,12 @@ final class Roles {
     }
 
     void becomeLeader() {
-        refuseIf(raft.role == Role.FOLLOWER, "invalid transition [follower -> leader]");
+        refuseIf(raft.role == Role.FOLLOWER, "a follower cannot become leader without an election");
         reset(raft.term);
         raft.lead = raft.id;
         raft.role = Role.LEADER;
         Progress own = raft.tracker.progress(raft.id);
-        refuseIf(own == null, "a leader is a member");
+        refuseIf(own == null, "the elected member is not in its own configuration");
         if (own != null) {
             own.becomeReplicate();
             own.setRecentActive(true);
@@ -69,7 +69,7 @@ final class Roles {
     private void beginTerm() {
         Entry empty = new Entry(raft.term, raft.log.lastIndex() + 1, EntryType.NORMAL, Entry.NO_DATA);
         if (!leaderLog.append(List.of(empty))) {
-            throw raft.trace.fatal("empty entry was dropped");
+            throw raft.trace.fatal("the new leader could not append its first entry");
         }
     }
 

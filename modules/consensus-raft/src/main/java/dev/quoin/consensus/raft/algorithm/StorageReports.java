@@ -34,7 +34,7 @@ final class StorageReports {
     void onOutdated(StorageAppended report) {
         if (report.index() != 0) {
             raft.trace.info(
-                    "%x [term: %d] ignored entry appends from a %s message with lower term [term: %d]",
+                    "%x (term %d) does not mark entries durable for a %s of the earlier term %d",
                     raft.id, raft.term, report.type(), report.term());
         }
         onSnapshotInstalled(report.snapshot());

@@ -40,7 +40,7 @@ final class TermGate {
             return true;
         }
         raft.trace.info(
-                "%x [term: %d] received a %s message with higher term from %x [term: %d]",
+                "%x leaves term %d: %s from %x has term %d",
                 raft.id, raft.term, message.type(), message.from(), message.term());
         roles.becomeFollower(message.term(), isFromLeader(message) ? message.from() : RaftState.NONE);
         return true;
@@ -68,7 +68,7 @@ final class TermGate {
             case StorageAppended report -> storageReports.onOutdated(report);
             default ->
                 raft.trace.info(
-                        "%x [term: %d] ignored a %s message with lower term from %x [term: %d]",
+                        "%x (term %d) discarded a stale %s from %x with term %d",
                         raft.id, raft.term, message.type(), message.from(), message.term());
         }
         return false;

@@ -50,7 +50,7 @@ final class Ticker {
             return;
         }
         if (!raft.tracker.quorumActive()) {
-            raft.trace.warn("%x stepped down to follower since quorum is not active", raft.id);
+            raft.trace.warn("%x steps down: no quorum responded within an election timeout", raft.id);
             parts.roles.becomeFollower(raft.term, RaftState.NONE);
         }
         ProgressMap progress = raft.tracker.progress();

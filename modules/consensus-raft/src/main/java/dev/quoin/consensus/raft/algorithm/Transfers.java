@@ -18,36 +18,36 @@ final class Transfers {
 
     void begin(long transferee, Progress progress) {
         if (progress.isLearner()) {
-            raft.trace.debug("%x is learner. Ignored transferring leadership", raft.id);
+            raft.trace.debug("%x refused to transfer leadership to a learner", raft.id);
             return;
         }
         if (raft.leadTransferee == transferee) {
             raft.trace.info(
-                    "%x [term %d] transfer leadership to %x is in progress, ignores request to same node %x",
-                    raft.id, raft.term, transferee, transferee);
+                    "%x (term %d) is already transferring leadership to %x",
+                    raft.id, raft.term, transferee);
             return;
         }
         if (raft.leadTransferee != RaftState.NONE) {
             long previous = raft.leadTransferee;
             abort();
-            raft.trace.info("%x [term %d] abort previous transferring leadership to %x", raft.id, raft.term, previous);
+            raft.trace.info("%x (term %d) canceled the leadership transfer to %x", raft.id, raft.term, previous);
         }
         if (transferee == raft.id) {
-            raft.trace.debug("%x is already leader. Ignored transferring leadership to self", raft.id);
+            raft.trace.debug("%x ignored a request to transfer leadership to itself", raft.id);
             return;
         }
         start(transferee, progress);
     }
 
     private void start(long transferee, Progress progress) {
-        raft.trace.info("%x [term %d] starts to transfer leadership to %x", raft.id, raft.term, transferee);
+        raft.trace.info("%x (term %d) begins a leadership transfer to %x", raft.id, raft.term, transferee);
         raft.timers.restartElection();
         raft.leadTransferee = transferee;
         if (progress.match() == raft.log.lastIndex()) {
             sendTimeoutNow(transferee);
             raft.trace.info(
-                    "%x sends MsgTimeoutNow to %x immediately as %x already has up-to-date log",
-                    raft.id, transferee, transferee);
+                    "%x asks %x to campaign now: its log is up to date",
+                    raft.id, transferee);
         } else {
             replication.sendAppend(transferee, progress);
         }
@@ -56,7 +56,7 @@ final class Transfers {
     /** Tells the transfer target to campaign once its log has caught up. */
     void onProgress(long from, Progress progress) {
         if (from == raft.leadTransferee && progress.match() == raft.log.lastIndex()) {
-            raft.trace.info("%x sent MsgTimeoutNow to %x after received MsgAppResp", raft.id, from);
+            raft.trace.info("%x asks %x to campaign now: its log has caught up", raft.id, from);
             sendTimeoutNow(from);
         }
     }

@@ -20,7 +20,7 @@ final class Voting {
             reject(request);
             return;
         }
-        traceVote("cast", request);
+        traceVote("granted", request);
         // A grant carries the request's term. For a pre-vote this member's term may be lower, and the candidate would
         // discard it as stale.
         raft.outbox.send(VoteResponse.granted(raft.id, request.from(), request.term(), request.preVote()));
@@ -48,8 +48,8 @@ final class Voting {
             return false;
         }
         raft.trace.info(
-                "%x [logterm: %d, index: %d, vote: %x] ignored %s from %x [logterm: %d, index: %d] at term %d:"
-                        + " lease is not expired (remaining ticks: %d)",
+                "%x (last term %d, last index %d, vote %x) ignored %s from %x (last term %d, last index %d)"
+                        + " in term %d: the leader's lease lasts %d more ticks",
                 raft.id,
                 raft.log.lastTerm(),
                 raft.log.lastIndex(),
@@ -72,23 +72,22 @@ final class Voting {
             return;
         }
         if (raft.config.readOnlyOption() == ReadOnlyOption.LEASE_BASED) {
-            raft.trace.error("ignoring MsgForgetLeader due to ReadOnlyLeaseBased");
+            raft.trace.error("cannot forget the leader: lease-based reads rely on followers honoring its lease");
         } else if (raft.lead != RaftState.NONE) {
-            raft.trace.info("%x forgetting leader %x at term %d", raft.id, raft.lead, raft.term);
+            raft.trace.info("%x no longer regards %x as the leader of term %d", raft.id, raft.lead, raft.term);
             raft.lead = RaftState.NONE;
         }
     }
 
-    private void traceVote(String what, VoteRequest request) {
+    private void traceVote(String decision, VoteRequest request) {
         raft.trace.info(
-                "%x [logterm: %d, index: %d, vote: %x] %s %s %s %x [logterm: %d, index: %d] at term %d",
+                "%x (last term %d, last index %d, vote %x) %s %s from %x (last term %d, last index %d) in term %d",
                 raft.id,
                 raft.log.lastTerm(),
                 raft.log.lastIndex(),
                 raft.vote,
-                what,
+                decision,
                 request.type(),
-                "cast".equals(what) ? "for" : "from",
                 request.from(),
                 request.lastTerm(),
                 request.lastIndex(),

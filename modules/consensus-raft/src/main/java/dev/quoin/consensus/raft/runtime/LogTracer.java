@@ -15,12 +15,7 @@ final class LogTracer implements Tracer {
 
     @Override
     public void trace(Level level, String line) {
-        LOG.atLevel(levelOf(isRoutine(line) ? Level.DEBUG : level)).log(line);
-    }
-
-    /** Returns true for a line about a superseded log thread report, which is normal with asynchronous writes. */
-    private static boolean isRoutine(String line) {
-        return line.startsWith("entry at index ") && line.endsWith("; ignoring");
+        LOG.atLevel(levelOf(level)).log(line);
     }
 
     private static org.slf4j.event.Level levelOf(Level level) {

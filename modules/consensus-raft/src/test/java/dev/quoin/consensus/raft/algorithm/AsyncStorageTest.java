@@ -265,7 +265,7 @@ class AsyncStorageTest {
         Peer before = peer();
         assertThatThrownBy(() -> Peer.restart(1, before.storage, builder -> builder.applied(3)))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessageContaining("Was the raft log corrupted, truncated, or lost?");
+                .hasMessageContaining("so it has lost acknowledged entries");
     }
 
     @Test
@@ -299,6 +299,6 @@ class AsyncStorageTest {
         inLine.node.ready();
         assertThatThrownBy(inLine.node::ready)
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessageContaining("without call to Advance");
+                .hasMessageContaining("called again before advance()");
     }
 }

@@ -271,6 +271,6 @@ class LogReplicationTest {
         Peer peer = peer();
         assertThatThrownBy(() -> peer.node.step(new Heartbeat(2, 1, 1, 9, 0)))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessageContaining("tocommit(9) is out of range [lastIndex(1)]");
+                .hasMessageContaining("cannot commit index 9: the log ends at 1");
     }
 }

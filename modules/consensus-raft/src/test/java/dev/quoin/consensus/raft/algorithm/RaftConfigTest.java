@@ -28,24 +28,24 @@ class RaftConfigTest {
 
     @Test
     void reportsInvalidSettings() {
-        refused(0, "cannot use none as id", b -> {});
-        refused(-1, "cannot use local target as id", b -> {});
-        refused(-2, "cannot use local target as id", b -> {});
-        refused(1, "heartbeat tick must be greater than 0", b -> b.heartbeatTick(0));
-        refused(1, "election tick must be greater than heartbeat tick", b -> b.electionTick(1));
-        refused(1, "max message size must not be negative", b -> b.maxSizePerMessage(-1));
-        refused(1, "max committed size per ready must be greater than 0", b -> b.maxCommittedSizePerReady(0));
-        refused(1, "max uncommitted size must be greater than 0", b -> b.maxUncommittedSize(0));
-        refused(1, "max inflight messages must be greater than 0", b -> b.maxInflightMessages(0));
+        refused(0, "the member ID must not be 0", b -> {});
+        refused(-1, "the member ID is reserved for the log and apply threads", b -> {});
+        refused(-2, "the member ID is reserved for the log and apply threads", b -> {});
+        refused(1, "heartbeatTick must be positive", b -> b.heartbeatTick(0));
+        refused(1, "electionTick must exceed heartbeatTick", b -> b.electionTick(1));
+        refused(1, "maxSizePerMessage must not be negative", b -> b.maxSizePerMessage(-1));
+        refused(1, "maxCommittedSizePerReady must be positive", b -> b.maxCommittedSizePerReady(0));
+        refused(1, "maxUncommittedSize must be positive", b -> b.maxUncommittedSize(0));
+        refused(1, "maxInflightMessages must be positive", b -> b.maxInflightMessages(0));
         refused(
                 1,
-                "max inflight bytes must be >= max message size",
+                "maxInflightBytes must be at least maxSizePerMessage",
                 b -> b.maxInflightBytes(5).maxSizePerMessage(6));
         refused(
                 1,
-                "CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased",
+                "lease-based reads require checkQuorum",
                 b -> b.checkQuorum(false).readOnlyOption(ReadOnlyOption.LEASE_BASED));
         assertThatThrownBy(() -> RaftConfig.builder(1, new MemoryStorage()).build())
-                .hasMessage("a source of random numbers is needed");
+                .hasMessage("randomInt must be set");
     }
 }

@@ -3,21 +3,19 @@ package dev.quoin.consensus.raft.algorithm.confchange;
 /** The kind of change to one member. The codes match etcd's. */
 public enum ChangeType {
     /** Adds a voter or promotes a learner. */
-    ADD_NODE(0, "ConfChangeAddNode", 'v'),
+    ADD_NODE(0, 'v'),
     /** Removes the member. */
-    REMOVE_NODE(1, "ConfChangeRemoveNode", 'r'),
+    REMOVE_NODE(1, 'r'),
     /** Keeps the member's role; only the context carries new information. */
-    UPDATE_NODE(2, "ConfChangeUpdateNode", 'u'),
+    UPDATE_NODE(2, 'u'),
     /** Adds a learner or demotes a voter. */
-    ADD_LEARNER_NODE(3, "ConfChangeAddLearnerNode", 'l');
+    ADD_LEARNER_NODE(3, 'l');
 
     private final int code;
-    private final String label;
     private final char letter;
 
-    ChangeType(int code, String label, char letter) {
+    ChangeType(int code, char letter) {
         this.code = code;
-        this.label = label;
         this.letter = letter;
     }
 
@@ -37,17 +35,11 @@ public enum ChangeType {
                 return type;
             }
         }
-        throw new ConfChangeException("unexpected conf type " + code);
+        throw new ConfChangeException("unknown membership change type " + code);
     }
 
     /** Returns the letter before the id in etcd's short form, such as {@code v1 l2}. */
     public char letter() {
         return letter;
-    }
-
-    /** Returns etcd's name for it. */
-    @Override
-    public String toString() {
-        return label;
     }
 }

@@ -49,19 +49,9 @@ public record ConfChange(Transition transition, List<SingleChange> changes, byte
         return changes.stream().map(SingleChange::toString).collect(Collectors.joining(" "));
     }
 
-    /** Formats the change as etcd logs it. */
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder("transition:").append(transition);
-        for (SingleChange change : changes) {
-            text.append(" changes:{type:").append(change.type()).append(" node_id:");
-            text.append(Long.toUnsignedString(change.nodeId())).append('}');
-        }
-        if (context.length > 0) {
-            text.append(" context:\"")
-                    .append(new String(context, StandardCharsets.UTF_8))
-                    .append('"');
-        }
-        return text.toString();
+        String suffix = context.length == 0 ? "" : ", context " + new String(context, StandardCharsets.UTF_8);
+        return "[" + shortForm() + "] (" + transition + suffix + ")";
     }
 }

@@ -16,13 +16,13 @@ final class Invariants {
         everybodyHasProgress(config.learnersNext(), progress);
         nextLearnersAreOutgoingVoters(config, progress);
         learnersDoNotVote(config, progress);
-        require(config.isJoint() || config.learnersNext().isEmpty(), "learners_next must be empty when not joint");
-        require(config.isJoint() || !config.autoLeave(), "autoleave must be false when not joint");
+        require(config.isJoint() || config.learnersNext().isEmpty(), "only a joint configuration can have pending learners");
+        require(config.isJoint() || !config.autoLeave(), "only a joint configuration can be left automatically");
     }
 
     private static void everybodyHasProgress(IdSet ids, ProgressMap progress) {
         for (long id : ids.toArray()) {
-            require(progress.get(id) != null, "no progress for " + name(id));
+            require(progress.get(id) != null, "missing replication state of member " + name(id));
         }
     }
 
@@ -30,15 +30,15 @@ final class Invariants {
         for (long id : config.learnersNext().toArray()) {
             require(
                     config.votersOutgoing().contains(id),
-                    name(id) + " is in learners_next, but not in the outgoing voters");
-            require(!isLearner(progress.get(id)), name(id) + " is in learners_next, but is already marked as learner");
+                    name(id) + " is a pending learner but no outgoing voter");
+            require(!isLearner(progress.get(id)), name(id) + " is a pending learner but already tracked as a learner");
         }
     }
 
     private static void learnersDoNotVote(ConfState config, ProgressMap progress) {
         for (long id : config.learners().toArray()) {
-            require(!config.allVoters().contains(id), name(id) + " is in learners and voters");
-            require(isLearner(progress.get(id)), name(id) + " is in learners, but is not marked as learner");
+            require(!config.allVoters().contains(id), name(id) + " is both a learner and a voter");
+            require(isLearner(progress.get(id)), name(id) + " is a learner but tracked as a voter");
         }
     }
 

@@ -3,18 +3,16 @@ package dev.quoin.consensus.raft.algorithm.confchange;
 /** Specifies whether a change uses a joint configuration and how that is left. The codes match etcd's. */
 public enum Transition {
     /** Applies a single change directly, and several changes as {@link #JOINT_IMPLICIT}. */
-    AUTO(0, "ConfChangeTransitionAuto"),
+    AUTO(0),
     /** Uses a joint configuration that the leader leaves automatically. */
-    JOINT_IMPLICIT(1, "ConfChangeTransitionJointImplicit"),
+    JOINT_IMPLICIT(1),
     /** Uses a joint configuration that a later empty change leaves. */
-    JOINT_EXPLICIT(2, "ConfChangeTransitionJointExplicit");
+    JOINT_EXPLICIT(2);
 
     private final int code;
-    private final String label;
 
-    Transition(int code, String label) {
+    Transition(int code) {
         this.code = code;
-        this.label = label;
     }
 
     /** Returns the stable code used in the encoded form. */
@@ -34,11 +32,5 @@ public enum Transition {
             }
         }
         throw new ConfChangeException("unknown transition " + code);
-    }
-
-    /** Returns etcd's name for it. */
-    @Override
-    public String toString() {
-        return label;
     }
 }

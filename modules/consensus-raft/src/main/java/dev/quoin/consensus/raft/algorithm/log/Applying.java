@@ -57,7 +57,7 @@ public final class Applying {
         }
         List<Entry> entries = log.slice(handedOut + 1, end(unstableToo) + 1, maxBytes - bytes);
         if (entries == null) {
-            throw trace.fatal("entries from %d are cut off but not applied", handedOut + 1);
+            throw trace.fatal("entries from index %d were compacted before they were applied", handedOut + 1);
         }
         paused = entries.isEmpty();
         return entries;
@@ -84,7 +84,7 @@ public final class Applying {
     public void appliedTo(long index, long size) {
         if (index > log.committed() || index < applied) {
             throw trace.fatal(
-                    "applied(%d) is out of range [prevApplied(%d), committed(%d)]", index, applied, log.committed());
+                    "applied index %d must be between the previous one, %d, and the commit index %d", index, applied, log.committed());
         }
         applied = index;
         handedOut = Math.max(handedOut, index);

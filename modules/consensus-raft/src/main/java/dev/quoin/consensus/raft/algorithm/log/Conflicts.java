@@ -21,7 +21,7 @@ public final class Conflicts {
             if (!log.matches(entry.index(), entry.term())) {
                 if (entry.index() <= log.lastIndex()) {
                     trace.info(
-                            "found conflict at index %d [existing term: %d, conflicting term: %d]",
+                            "the log diverges at index %d: it has term %d, and the leader has term %d",
                             entry.index(), Math.max(log.term(entry.index()), 0), entry.term());
                 }
                 return i;

@@ -74,7 +74,7 @@ public final class MemoryStorage implements Storage {
             }
             if (entry.index() > lastIndex() + 1) {
                 throw new IllegalArgumentException(
-                        "missing log entry [last: " + lastIndex() + ", append at: " + entry.index() + "]");
+                        "the log ends at index " + lastIndex() + ", so it cannot continue at " + entry.index());
             }
             entries.subList((int) (entry.index() - cutIndex - 1), entries.size())
                     .clear();
@@ -89,7 +89,7 @@ public final class MemoryStorage implements Storage {
      */
     public synchronized void applySnapshot(Snapshot replacement) {
         if (snapshot.index() != 0 && snapshot.index() >= replacement.index()) {
-            throw new IllegalArgumentException("requested index is older than the existing snapshot");
+            throw new IllegalArgumentException("the snapshot is not newer than the current one");
         }
         snapshot = replacement;
         entries.clear();
@@ -100,7 +100,7 @@ public final class MemoryStorage implements Storage {
     /** Creates a snapshot at an index, for sending to followers. */
     public synchronized void createSnapshot(long index, ConfState confState, byte[] data) {
         if (index <= snapshot.index()) {
-            throw new IllegalArgumentException("requested index is older than the existing snapshot");
+            throw new IllegalArgumentException("the snapshot is not newer than the current one");
         }
         snapshot = new Snapshot(index, term(index), confState, data);
     }

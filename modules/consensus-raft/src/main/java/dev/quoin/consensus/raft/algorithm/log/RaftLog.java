@@ -51,7 +51,7 @@ public final class RaftLog {
     public long lastTerm() {
         long term = term(lastIndex());
         if (term == Storage.UNKNOWN_TERM) {
-            throw trace.fatal("unexpected error when getting the last term at %d", lastIndex());
+            throw trace.fatal("the term of the last entry, at index %d, is unknown", lastIndex());
         }
         return term;
     }
@@ -92,7 +92,7 @@ public final class RaftLog {
         }
         long after = entries.getFirst().index() - 1;
         if (after < committed) {
-            throw trace.fatal("after(%d) is out of range [committed(%d)]", after, committed);
+            throw trace.fatal("an append after index %d would overwrite entries committed up to %d", after, committed);
         }
         unstable.truncateAndAppend(entries);
     }
@@ -104,7 +104,7 @@ public final class RaftLog {
         }
         if (index > lastIndex()) {
             throw trace.fatal(
-                    "tocommit(%d) is out of range [lastIndex(%d)]. Was the raft log corrupted, truncated, or lost?",
+                    "cannot commit index %d: the log ends at %d, so it has lost acknowledged entries",
                     index, lastIndex());
         }
         committed = index;
@@ -122,7 +122,7 @@ public final class RaftLog {
     /** Replaces the log with a snapshot. */
     public void restore(Snapshot snapshot) {
         trace.info(
-                "log [%s] starts to restore snapshot [index: %d, term: %d]", this, snapshot.index(), snapshot.term());
+                "replacing the log (%s) with the snapshot at index %d, term %d", this, snapshot.index(), snapshot.term());
         committed = snapshot.index();
         unstable.restore(snapshot);
     }
@@ -190,7 +190,7 @@ public final class RaftLog {
      */
     public @Nullable List<Entry> slice(long from, long to, long maxBytes) {
         if (from > to || to > lastIndex() + 1) {
-            throw trace.fatal("slice[%d,%d) out of bound [%d,%d]", from, to, firstIndex(), lastIndex());
+            throw trace.fatal("cannot read entries [%d, %d): the log holds %d to %d", from, to, firstIndex(), lastIndex());
         }
         if (from == to) {
             return List.of();
@@ -225,7 +225,7 @@ public final class RaftLog {
 
     @Override
     public String toString() {
-        return "committed=%d, applied=%d, applying=%d, unstable.offset=%d, unstable.offsetInProgress=%d, len(unstable.Entries)=%d"
+        return "committed %d, applied %d, delivered %d, first unstable %d, first unwritten %d, %d unstable entries"
                 .formatted(
                         committed,
                         applying.applied(),

@@ -96,12 +96,12 @@ final class Unstable {
     void stableTo(long index, long term) {
         long ours = term(index);
         if (ours == Storage.UNKNOWN_TERM) {
-            trace.info("entry at index %d missing from unstable log; ignoring", index);
+            trace.debug("ignored a write report for index %d, which is not an unstable entry", index);
         } else if (index < offset) {
-            trace.info("entry at index %d matched unstable snapshot; ignoring", index);
+            trace.debug("ignored a write report for index %d, which a pending snapshot covers", index);
         } else if (ours != term) {
-            trace.info(
-                    "entry at (index,term)=(%d,%d) mismatched with entry at (%d,%d) in unstable log; ignoring",
+            trace.debug(
+                    "ignored a write report for index %d, term %d: index %d now has term %d",
                     index, term, index, ours);
         } else {
             dropUpTo(index);
@@ -147,13 +147,13 @@ final class Unstable {
         if (first == offset + size) {
             append(entries);
         } else if (first <= offset) {
-            trace.info("replace the unstable entries from index %d", first);
+            trace.info("overwriting the log from index %d, including all unstable entries", first);
             begin(NONE, 0, 0);
             offset = first;
             offsetInProgress = first;
             append(entries);
         } else {
-            trace.info("truncate the unstable entries before index %d", first);
+            trace.info("overwriting the unstable entries from index %d", first);
             begin(array, start, (int) (first - offset));
             offsetInProgress = Math.min(offsetInProgress, first);
             append(entries);
@@ -182,10 +182,10 @@ final class Unstable {
     /** Returns the entries in {@code [from, to)}, all of which must be unstable. */
     List<Entry> slice(long from, long to) {
         if (from > to) {
-            throw trace.fatal("invalid unstable.slice %d > %d", from, to);
+            throw trace.fatal("the range of unstable entries starts at %d, after its end %d", from, to);
         }
         if (from < offset || to > offset + size) {
-            throw trace.fatal("unstable.slice[%d,%d) out of bound [%d,%d]", from, to, offset, offset + size);
+            throw trace.fatal("cannot read unstable entries [%d, %d): only [%d, %d) are unstable", from, to, offset, offset + size);
         }
         return new EntrySlice(array, start + (int) (from - offset), start + (int) (to - offset));
     }

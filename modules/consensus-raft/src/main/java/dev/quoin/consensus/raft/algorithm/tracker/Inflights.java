@@ -38,7 +38,7 @@ public final class Inflights {
      */
     public void add(long lastIndex, long size) {
         if (full()) {
-            throw new IllegalStateException("cannot add into a full inflights");
+            throw new IllegalStateException("the window of in-flight appends is full");
         }
         if (count == lastIndexes.length) {
             grow();
