@@ -23,21 +23,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftNode {
     private final RaftState raft;
-    private final RaftParts parts;
-    private final MessageSteps steps;
+    private final LeaderReplication replication;
+    private final Elections elections;
+    private final Memberships memberships;
+    private final Dispatcher dispatcher;
+    private final ReadyAssembly readyAssembly;
 
     /** Creates a follower from the state in storage. */
     public RaftNode(RaftConfig config) {
         HardState stored = config.storage().initialHardState();
         ConfState members = config.storage().initialConfState();
         raft = new RaftState(config);
-        parts = new RaftParts(raft);
-        steps = new MessageSteps(raft, parts);
-        parts.memberships.restore(members);
+        replication = new LeaderReplication(raft);
+        elections = new Elections(raft, replication);
+        memberships = new Memberships(raft, elections, replication);
+        dispatcher = new Dispatcher(raft, elections, replication, memberships);
+        readyAssembly = new ReadyAssembly(raft);
+        memberships.restore(members);
         raft.restore(stored, config.applied());
-        parts.roles.becomeFollower(raft.term, RaftState.NONE);
-        parts.readyAssembly.assumeHandedOut();
-        traceBeginning();
+        elections.becomeFollower(raft.term, RaftState.NONE);
+        readyAssembly.assumeHandedOut();
+        traceStartup();
     }
 
     /**
@@ -53,20 +59,20 @@ public final class RaftNode {
         if (raft.log.lastIndex() != 0) {
             throw new IllegalStateException("cannot initialize a new cluster: the log already has entries");
         }
-        parts.readyAssembly.assumeNothingStored();
-        parts.roles.becomeFollower(1, RaftState.NONE);
+        readyAssembly.assumeNothingStored();
+        elections.becomeFollower(1, RaftState.NONE);
         Entry[] entries = new Entry[changes.size()];
         Arrays.setAll(entries, i -> changes.get(i).at(1, i + 1));
         raft.log.append(Arrays.asList(entries));
         raft.log.commitTo(entries.length);
         for (Entry entry : entries) {
-            parts.memberships.apply(ConfChangeCodec.decode(entry));
+            memberships.apply(ConfChangeCodec.decode(entry));
         }
     }
 
     /** Advances the logical clock by one tick. */
     public void tick() {
-        parts.ticker.tick();
+        dispatcher.tick();
     }
 
     /** Processes a message from a peer, or from this member's own log or apply thread. */
@@ -76,7 +82,7 @@ public final class RaftNode {
                 && raft.tracker.progress(fromPeer.from()) == null) {
             return StepResult.PEER_NOT_FOUND;
         }
-        return steps.step(message);
+        return dispatcher.step(message);
     }
 
     /** Sets whether this member's log or state machine is stalled, which delays its campaigns. */
@@ -88,13 +94,13 @@ public final class RaftNode {
     public void entriesLoaded() {
         raft.log.applying().entriesLoaded();
         if (raft.isLeader()) {
-            parts.replication.resumeAll();
+            replication.resumeAll();
         }
     }
 
     /** Starts a campaign without waiting for the election timeout. */
     public void campaign() {
-        parts.elections.timeout();
+        elections.startCampaign();
     }
 
     /** Proposes one command; see {@link #propose(List)}. */
@@ -111,9 +117,9 @@ public final class RaftNode {
      */
     public StepResult propose(List<byte[]> commands) {
         if (raft.isLeader()) {
-            return parts.proposals.proposeCommands(commands);
+            return replication.proposeCommands(commands);
         }
-        return steps.step(new Propose(
+        return dispatcher.step(new Propose(
                 raft.id, RaftState.NONE, commands.stream().map(Entry::proposal).toList()));
     }
 
@@ -124,7 +130,7 @@ public final class RaftNode {
 
     /** Proposes an entry of any type, such as a membership change in etcd's older form. */
     public StepResult proposeEntry(Entry entry) {
-        return steps.step(new Propose(raft.id, RaftState.NONE, List.of(entry)));
+        return dispatcher.step(new Propose(raft.id, RaftState.NONE, List.of(entry)));
     }
 
     /**
@@ -136,7 +142,7 @@ public final class RaftNode {
      *     configuration is then unchanged
      */
     public ConfState applyConfChange(ConfChange change) {
-        return parts.memberships.apply(change);
+        return memberships.apply(change);
     }
 
     /**
@@ -146,12 +152,12 @@ public final class RaftNode {
      * @param requestId an ID that this member never reuses, even after a restart
      */
     public void readIndex(long requestId) {
-        steps.step(new ReadIndex(RaftState.NONE, RaftState.NONE, requestId));
+        dispatcher.step(new ReadIndex(RaftState.NONE, RaftState.NONE, requestId));
     }
 
     /** Asks the leader to transfer leadership to a voter. */
     public void transferLeader(long transferee) {
-        steps.step(new TransferLeader(transferee, RaftState.NONE, 0));
+        dispatcher.step(new TransferLeader(transferee, RaftState.NONE, 0));
     }
 
     /**
@@ -159,14 +165,14 @@ public final class RaftNode {
      * check-quorum, this lets a cluster replace a lost leader without waiting for the lease. Has no effect on a leader.
      */
     public void forgetLeader() {
-        parts.voting.forgetLeader();
+        elections.forgetLeader();
     }
 
     /** Reports that the transport could not reach a peer, so messages to it were probably lost. */
     public void reportUnreachable(long peer) {
         Progress follower = followerToReport(peer);
         if (follower != null) {
-            parts.acknowledgements.onUnreachable(peer, follower);
+            replication.onUnreachable(peer, follower);
         }
     }
 
@@ -177,24 +183,24 @@ public final class RaftNode {
     public void reportSnapshot(long peer, boolean delivered) {
         Progress follower = followerToReport(peer);
         if (follower != null) {
-            parts.acknowledgements.onSnapshotReport(peer, follower, delivered);
+            replication.onSnapshotReport(peer, follower, delivered);
         }
     }
 
     /** Returns true if {@link #ready} has work to return. This check is cheap. */
     public boolean hasReady() {
-        return parts.replication.owesNews() || parts.readyAssembly.hasReady();
+        return replication.owesNews() || readyAssembly.hasReady();
     }
 
     /** Returns the pending work. Each item is returned only once. */
     public Ready ready() {
-        parts.replication.endRound();
-        return parts.readyAssembly.take();
+        replication.endRound();
+        return readyAssembly.take();
     }
 
     /** Reports that the last {@link Ready} has been processed. Only for synchronous storage writes. */
     public void advance() {
-        parts.readyAssembly.advance().forEach(steps::step);
+        readyAssembly.advance().forEach(dispatcher::step);
     }
 
     /**
@@ -202,12 +208,12 @@ public final class RaftNode {
      * with the next heartbeat, or after {@link #tellCommit}.
      */
     public boolean keepsCommit() {
-        return parts.replication.owesCommit();
+        return replication.owesCommit();
     }
 
     /** Makes the next {@link Ready} send the commit index to every follower. */
     public void tellCommit() {
-        parts.replication.hurryCommit();
+        replication.hurryCommit();
     }
 
     /** Returns the target of the current leadership transfer, or 0. */
@@ -263,7 +269,7 @@ public final class RaftNode {
 
     /** Returns the payload bytes that this leader has appended but not yet applied. */
     public long uncommittedBytes() {
-        return parts.leaderLog.uncommittedBytes();
+        return replication.uncommittedBytes();
     }
 
     /** Returns the highest index that the state machine has reported as applied. */
@@ -314,7 +320,7 @@ public final class RaftNode {
         return follower;
     }
 
-    private void traceBeginning() {
+    private void traceStartup() {
         String voters = Arrays.stream(config().allVoters().toArray())
                 .mapToObj(Long::toHexString)
                 .collect(Collectors.joining(","));

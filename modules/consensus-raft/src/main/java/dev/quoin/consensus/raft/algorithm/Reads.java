@@ -12,14 +12,20 @@ import dev.quoin.consensus.raft.algorithm.tracker.Progress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Serves read index requests on the leader (Raft thesis, section 6.4). */
+/**
+ * Serves read index requests on the leader (Raft thesis, section 6.4).
+ *
+ * <p>Invariant: a read index is at least the index of every write acknowledged before the read began. This requires
+ * that the leader has committed an entry of its own term, and that a quorum was still in that term after the read
+ * began.
+ */
 final class Reads {
     private final RaftState raft;
-    private final Replication replication;
+    private final LeaderReplication replication;
     private final ReadQueue queue = new ReadQueue();
-    private List<ReadIndex> early = new ArrayList<>();
+    private List<ReadIndex> beforeFirstCommit = new ArrayList<>();
 
-    Reads(RaftState raft, Replication replication) {
+    Reads(RaftState raft, LeaderReplication replication) {
         this.raft = raft;
         this.replication = replication;
     }
@@ -27,7 +33,7 @@ final class Reads {
     /** Drops all pending reads after a change of term or role. Their callers must retry. */
     void reset() {
         queue.reset();
-        early.clear();
+        beforeFirstCommit.clear();
     }
 
     /** Returns the read context for the next heartbeats. */
@@ -38,26 +44,26 @@ final class Reads {
     void onReadIndex(ReadIndex request) {
         if (raft.committedInCurrentTerm()) {
             serve(request);
-        } else if (early.size() < ReadQueue.MAX_WAITING) {
+        } else if (beforeFirstCommit.size() < ReadQueue.MAX_WAITING) {
             // A new leader's commit index may be stale until it commits an entry of its own term.
-            early.add(request);
+            beforeFirstCommit.add(request);
         }
     }
 
     /** Serves the reads that waited for the leader's first commit in its term. */
     void onCommit() {
-        if (early.isEmpty()) {
+        if (beforeFirstCommit.isEmpty()) {
             return;
         }
-        List<ReadIndex> released = early;
-        early = new ArrayList<>();
+        List<ReadIndex> released = beforeFirstCommit;
+        beforeFirstCommit = new ArrayList<>();
         released.forEach(this::serve);
     }
 
-    void onHeartbeatResponse(HeartbeatResponse echo) {
-        if (raft.config.readOnlyOption() == ReadOnlyOption.SAFE && echo.readContext() != 0) {
-            queue.ack(echo.from(), echo.readContext());
-            queue.release(raft.tracker.voters(), read -> answer(read.request(), read.index()));
+    void onHeartbeatResponse(HeartbeatResponse response) {
+        if (raft.config.readOnlyOption() == ReadOnlyOption.SAFE && response.readContext() != 0) {
+            queue.ack(response.from(), response.readContext());
+            queue.release(raft.tracker.voters(), read -> respond(read.request(), read.index()));
         }
     }
 
@@ -66,7 +72,7 @@ final class Reads {
         if (raft.tracker.isSingleton()
                 || raft.config.readOnlyOption() == ReadOnlyOption.LEASE_BASED
                 || isConfirmedBy(request)) {
-            answer(request, commit);
+            respond(request, commit);
         } else if (queue.add(request, commit)) {
             queue.ack(raft.id, queue.context());
             replication.broadcastHeartbeat(queue.context());
@@ -86,7 +92,7 @@ final class Reads {
                         == VoteResult.WON;
     }
 
-    private void answer(ReadIndex request, long index) {
+    private void respond(ReadIndex request, long index) {
         if (request.from() == RaftState.NONE || request.from() == raft.id) {
             raft.readStates.add(new ReadState(index, request.requestId()));
         } else {

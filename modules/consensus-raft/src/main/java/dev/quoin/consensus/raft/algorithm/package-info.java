@@ -23,10 +23,11 @@
  * entries, makes them durable if {@code mustSync}, sends the messages, applies the committed entries, and calls
  * {@code advance()}.
  *
- * <p>Internally, {@code RaftNode} dispatches each message through {@code MessageSteps} (terms first, then by role) to
- * the responsible component: {@code Elections}, {@code Voting}, {@code Proposals}, {@code Replication},
- * {@code Acknowledgements}, {@code Following}, {@code Reads}, {@code Transfers}, {@code Memberships}. They share one
- * {@code RaftState}.
+ * <p>Internally, {@code RaftNode} passes messages and ticks to {@code Dispatcher}, which checks the term and calls
+ * {@code Elections}, {@code LeaderReplication}, {@code FollowerReplication}, {@code Reads} or {@code Memberships}. They
+ * share one {@code RaftState}, and {@code ReadyAssembly} collects their output.
+ *
+ * <p>The design follows etcd-io/raft. docs/internals/raft.md lists the invariants and the deliberate differences.
  */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm;

@@ -11,20 +11,31 @@ import dev.quoin.consensus.raft.algorithm.message.InstallSnapshot;
 import dev.quoin.consensus.raft.algorithm.message.Snapshot;
 import java.util.List;
 
-/** Handles appends, heartbeats and snapshots from the leader on a follower. */
-final class Following {
+/**
+ * Handles appends, heartbeats and snapshots from the leader on a follower (Raft thesis, sections 3.5 and 5.1).
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>Entries are accepted only if the entry before them matches. So two logs that have the same term at an index are
+ *       equal up to that index.
+ *   <li>A committed entry is never overwritten.
+ *   <li>The commit index advances only over entries that are known to match the leader's.
+ * </ul>
+ */
+final class FollowerReplication {
     private final RaftState raft;
-    private final RaftLog log;
-    private final Roles roles;
+    private final Elections elections;
     private final Memberships memberships;
+    private final RaftLog log;
     private final Conflicts conflicts;
 
-    Following(RaftState raft, Roles roles, Memberships memberships) {
+    FollowerReplication(RaftState raft, Elections elections, Memberships memberships) {
         this.raft = raft;
-        this.log = raft.log;
-        this.roles = roles;
+        this.elections = elections;
         this.memberships = memberships;
-        this.conflicts = new Conflicts(log, raft.trace);
+        this.log = raft.log;
+        this.conflicts = new Conflicts(raft.log, raft.trace);
     }
 
     void onAppend(Append append) {
@@ -35,7 +46,7 @@ final class Following {
         } else if (append.prevIndex() < log.committed()) {
             accept(append, log.committed());
         } else if (log.matches(append.prevIndex(), append.prevTerm())) {
-            take(append.entries());
+            appendMissing(append.entries());
             log.commitTo(Math.min(append.commit(), append.lastIndex()));
             accept(append, append.lastIndex());
         } else {
@@ -64,7 +75,7 @@ final class Following {
      * Appends the entries that the log lacks. The log is truncated only on a conflict, because a delayed message must
      * not remove later entries.
      */
-    private void take(List<Entry> entries) {
+    private void appendMissing(List<Entry> entries) {
         int known = conflicts.commonPrefix(entries);
         if (known == entries.size()) {
             return;
@@ -120,7 +131,7 @@ final class Following {
         }
         if (raft.role != Role.FOLLOWER) {
             raft.trace.warn("%x refused a snapshot because it is not a follower", raft.id);
-            roles.becomeFollower(raft.term + 1, RaftState.NONE);
+            elections.becomeFollower(raft.term + 1, RaftState.NONE);
             return false;
         }
         if (!snapshot.confState().contains(raft.id)) {
@@ -130,13 +141,13 @@ final class Following {
             return false;
         }
         if (log.matches(snapshot.index(), snapshot.term())) {
-            traceEnd("already has the entries of", snapshot);
+            traceSnapshot("already has the entries of", snapshot);
             log.commitTo(snapshot.index());
             return false;
         }
         log.restore(snapshot);
         memberships.restore(snapshot.confState());
-        traceEnd("replaced its log with", snapshot);
+        traceSnapshot("replaced its log with", snapshot);
         return true;
     }
 
@@ -150,9 +161,9 @@ final class Following {
         raft.outbox.send(AppendResponse.accepted(raft.id, to, raft.term, index));
     }
 
-    private void traceEnd(String what, Snapshot snapshot) {
+    private void traceSnapshot(String action, Snapshot snapshot) {
         raft.trace.info(
                 "%x (commit index %d, last index %d, last term %d) %s the snapshot at index %d, term %d",
-                raft.id, log.committed(), log.lastIndex(), log.lastTerm(), what, snapshot.index(), snapshot.term());
+                raft.id, log.committed(), log.lastIndex(), log.lastTerm(), action, snapshot.index(), snapshot.term());
     }
 }

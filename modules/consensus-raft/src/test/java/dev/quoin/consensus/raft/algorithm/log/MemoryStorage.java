@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A thread-safe in-memory log for tests and simulations. Nothing is persisted. */
+/** A thread-safe in-memory log for tests. Nothing is persisted. */
 public final class MemoryStorage implements Storage {
     private final List<Entry> entries = new ArrayList<>();
     private HardState hardState = HardState.EMPTY;
