@@ -17,6 +17,7 @@ import dev.quoin.consensus.raft.algorithm.message.TimeoutNow;
 import dev.quoin.consensus.raft.algorithm.message.TransferLeader;
 import dev.quoin.consensus.raft.algorithm.message.VoteRequest;
 import dev.quoin.consensus.raft.algorithm.message.VoteResponse;
+import dev.quoin.consensus.raft.algorithm.wire.WireWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -38,40 +39,40 @@ public final class EtcdCodec {
      * @param announcement the data that accompanies a snapshot
      */
     public static List<byte[]> encode(PeerMessage message, UnaryOperator<Entry> forEtcd, byte[] announcement) {
-        FieldWriter out = new FieldWriter();
-        out.number(EtcdFields.TYPE, message.type().code());
-        out.number(EtcdFields.TO, message.to());
-        out.number(EtcdFields.FROM, message.from());
-        out.number(EtcdFields.TERM, message.term());
+        WireWriter out = new WireWriter();
+        out.optionalVarintField(EtcdFields.TYPE, message.type().code());
+        out.optionalVarintField(EtcdFields.TO, message.to());
+        out.optionalVarintField(EtcdFields.FROM, message.from());
+        out.optionalVarintField(EtcdFields.TERM, message.term());
         switch (message) {
             case Propose m -> entries(out, m.entries(), forEtcd);
             case Append m -> {
-                out.number(EtcdFields.LOG_TERM, m.prevTerm());
-                out.number(EtcdFields.INDEX, m.prevIndex());
+                out.optionalVarintField(EtcdFields.LOG_TERM, m.prevTerm());
+                out.optionalVarintField(EtcdFields.INDEX, m.prevIndex());
                 entries(out, m.entries(), forEtcd);
-                out.number(EtcdFields.COMMIT, m.commit());
+                out.optionalVarintField(EtcdFields.COMMIT, m.commit());
             }
             case AppendResponse m -> {
-                out.number(EtcdFields.LOG_TERM, m.hintTerm());
-                out.number(EtcdFields.INDEX, m.index());
-                out.flag(EtcdFields.REJECT, m.reject());
-                out.number(EtcdFields.REJECT_HINT, m.hintIndex());
+                out.optionalVarintField(EtcdFields.LOG_TERM, m.hintTerm());
+                out.optionalVarintField(EtcdFields.INDEX, m.index());
+                out.optionalFlagField(EtcdFields.REJECT, m.reject());
+                out.optionalVarintField(EtcdFields.REJECT_HINT, m.hintIndex());
             }
             case VoteRequest m -> {
-                out.number(EtcdFields.LOG_TERM, m.lastTerm());
-                out.number(EtcdFields.INDEX, m.lastIndex());
-                out.data(EtcdFields.CONTEXT, m.transfer() ? TRANSFER : Entry.NO_DATA);
+                out.optionalVarintField(EtcdFields.LOG_TERM, m.lastTerm());
+                out.optionalVarintField(EtcdFields.INDEX, m.lastIndex());
+                out.optionalBytesField(EtcdFields.CONTEXT, m.transfer() ? TRANSFER : Entry.NO_DATA);
             }
-            case VoteResponse m -> out.flag(EtcdFields.REJECT, m.reject());
-            case InstallSnapshot m -> out.data(EtcdFields.SNAPSHOT, SnapshotFields.encode(m.snapshot(), announcement));
+            case VoteResponse m -> out.optionalFlagField(EtcdFields.REJECT, m.reject());
+            case InstallSnapshot m -> out.optionalBytesField(EtcdFields.SNAPSHOT, SnapshotFields.encode(m.snapshot(), announcement));
             case Heartbeat m -> {
-                out.number(EtcdFields.COMMIT, m.commit());
-                out.data(EtcdFields.CONTEXT, EtcdFields.eightOrNone(m.readContext()));
+                out.optionalVarintField(EtcdFields.COMMIT, m.commit());
+                out.optionalBytesField(EtcdFields.CONTEXT, EtcdFields.eightOrNone(m.readContext()));
             }
-            case HeartbeatResponse m -> out.data(EtcdFields.CONTEXT, EtcdFields.eightOrNone(m.readContext()));
+            case HeartbeatResponse m -> out.optionalBytesField(EtcdFields.CONTEXT, EtcdFields.eightOrNone(m.readContext()));
             case ReadIndex m -> entry(out, Entry.proposal(EtcdFields.eight(m.requestId())));
             case ReadIndexResponse m -> {
-                out.number(EtcdFields.INDEX, m.index());
+                out.optionalVarintField(EtcdFields.INDEX, m.index());
                 entry(out, Entry.proposal(EtcdFields.eight(m.requestId())));
             }
             case TransferLeader m -> {}
@@ -80,18 +81,18 @@ public final class EtcdCodec {
         return out.parts();
     }
 
-    private static void entries(FieldWriter out, List<Entry> entries, UnaryOperator<Entry> forEtcd) {
+    private static void entries(WireWriter out, List<Entry> entries, UnaryOperator<Entry> forEtcd) {
         for (int i = 0; i < entries.size(); i++) {
             entry(out, forEtcd.apply(entries.get(i)));
         }
     }
 
-    private static void entry(FieldWriter out, Entry entry) {
-        out.begin(EtcdFields.ENTRIES, entry.encodedSize());
-        out.always(EtcdFields.ENTRY_TYPE, entry.type().code());
-        out.always(EtcdFields.ENTRY_TERM, entry.term());
-        out.always(EtcdFields.ENTRY_INDEX, entry.index());
-        out.data(EtcdFields.ENTRY_DATA, entry.data());
+    private static void entry(WireWriter out, Entry entry) {
+        out.beginMessageField(EtcdFields.ENTRIES, entry.encodedSize());
+        out.varintField(EtcdFields.ENTRY_TYPE, entry.type().code());
+        out.varintField(EtcdFields.ENTRY_TERM, entry.term());
+        out.varintField(EtcdFields.ENTRY_INDEX, entry.index());
+        out.optionalBytesField(EtcdFields.ENTRY_DATA, entry.data());
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.EntryType;
 import dev.quoin.consensus.raft.algorithm.message.MessageType;
 import dev.quoin.consensus.raft.algorithm.message.Snapshot;
+import dev.quoin.consensus.raft.algorithm.wire.WireReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,15 +46,16 @@ final class EtcdFields {
         long[] numbers = new long[CONTEXT + 1];
         byte[] said = Entry.NO_DATA;
         Snapshot found = Snapshot.EMPTY;
-        FieldReader in = new FieldReader(message);
-        while (in.next()) {
+        WireReader in = new WireReader(
+                message, 0, message.length, problem -> new IllegalArgumentException("damaged etcd message: " + problem));
+        while (in.nextField()) {
             switch (in.field()) {
-                case ENTRIES -> entries.add(entry(in.message()));
-                case SNAPSHOT -> found = SnapshotFields.decode(in.message());
-                case CONTEXT -> said = in.data();
+                case ENTRIES -> entries.add(entry(in.fieldMessage()));
+                case SNAPSHOT -> found = SnapshotFields.decode(in.fieldMessage());
+                case CONTEXT -> said = in.fieldBytes();
                 default -> {
                     if (in.field() < numbers.length) {
-                        numbers[in.field()] = in.number();
+                        numbers[in.field()] = in.fieldValue();
                     }
                 }
             }
@@ -80,17 +82,17 @@ final class EtcdFields {
         throw new IllegalArgumentException("a message of an etcd of the unknown kind " + code);
     }
 
-    private static Entry entry(FieldReader in) {
+    private static Entry entry(WireReader in) {
         int type = 0;
         long term = 0;
         long index = 0;
         byte[] data = Entry.NO_DATA;
-        while (in.next()) {
+        while (in.nextField()) {
             switch (in.field()) {
-                case ENTRY_TYPE -> type = (int) in.number();
-                case ENTRY_TERM -> term = in.number();
-                case ENTRY_INDEX -> index = in.number();
-                case ENTRY_DATA -> data = in.data();
+                case ENTRY_TYPE -> type = (int) in.fieldValue();
+                case ENTRY_TERM -> term = in.fieldValue();
+                case ENTRY_INDEX -> index = in.fieldValue();
+                case ENTRY_DATA -> data = in.fieldBytes();
                 default -> {}
             }
         }

@@ -19,6 +19,8 @@ import dev.quoin.consensus.raft.algorithm.message.TransferLeader;
 import dev.quoin.consensus.raft.algorithm.message.VoteRequest;
 import dev.quoin.consensus.raft.algorithm.message.VoteResponse;
 import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
+import dev.quoin.consensus.raft.algorithm.wire.WireReader;
+import dev.quoin.consensus.raft.algorithm.wire.WireWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +110,12 @@ public final class PeerCodec {
      * @throws IllegalArgumentException if the bytes are malformed
      */
     public static Numbered decode(ByteBuffer bytes) {
-        WireReader in = new WireReader(bytes);
+        int start = bytes.arrayOffset() + bytes.position();
+        WireReader in = new WireReader(
+                bytes.array(),
+                start,
+                start + bytes.remaining(),
+                problem -> new IllegalArgumentException("damaged peer message: " + problem));
         int version = in.octet();
         if (version != VERSION) {
             throw new IllegalArgumentException("peer message of version " + version + ", this member knows " + VERSION);

@@ -4,6 +4,8 @@ import dev.quoin.consensus.raft.algorithm.message.ConfState;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.Snapshot;
 import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
+import dev.quoin.consensus.raft.algorithm.wire.WireReader;
+import dev.quoin.consensus.raft.algorithm.wire.WireWriter;
 import java.util.Arrays;
 
 /** Encodes and decodes snapshot metadata in etcd's format ({@code raftpb.Snapshot}). */
@@ -27,69 +29,69 @@ final class SnapshotFields {
      * @param announcement the snapshot's data field, which etcd expects before the file
      */
     static byte[] encode(Snapshot snapshot, byte[] announcement) {
-        FieldWriter metadata = new FieldWriter();
-        metadata.data(CONFIGURATION, encode(snapshot.confState()));
-        metadata.number(INDEX, snapshot.index());
-        metadata.number(TERM, snapshot.term());
-        FieldWriter out = new FieldWriter();
-        out.data(DATA, announcement);
-        out.data(METADATA, metadata.whole());
-        return out.whole();
+        WireWriter metadata = new WireWriter();
+        metadata.optionalBytesField(CONFIGURATION, encode(snapshot.confState()));
+        metadata.optionalVarintField(INDEX, snapshot.index());
+        metadata.optionalVarintField(TERM, snapshot.term());
+        WireWriter out = new WireWriter();
+        out.optionalBytesField(DATA, announcement);
+        out.optionalBytesField(METADATA, metadata.toByteArray());
+        return out.toByteArray();
     }
 
     private static byte[] encode(ConfState state) {
-        FieldWriter out = new FieldWriter();
+        WireWriter out = new WireWriter();
         ids(out, VOTERS, state.voters());
         ids(out, LEARNERS, state.learners());
         ids(out, OUTGOING_VOTERS, state.votersOutgoing());
         ids(out, NEXT_LEARNERS, state.learnersNext());
-        out.always(AUTO_LEAVE, state.autoLeave() ? 1 : 0);
-        return out.whole();
+        out.varintField(AUTO_LEAVE, state.autoLeave() ? 1 : 0);
+        return out.toByteArray();
     }
 
-    private static void ids(FieldWriter out, int field, IdSet ids) {
+    private static void ids(WireWriter out, int field, IdSet ids) {
         for (int i = 0; i < ids.size(); i++) {
-            out.always(field, ids.get(i));
+            out.varintField(field, ids.get(i));
         }
     }
 
     /** Decodes the metadata. Skips the data field, because the snapshot file contains the same information. */
-    static Snapshot decode(FieldReader in) {
+    static Snapshot decode(WireReader in) {
         Snapshot snapshot = Snapshot.EMPTY;
-        while (in.next()) {
+        while (in.nextField()) {
             if (in.field() == METADATA) {
-                snapshot = metadata(in.message());
+                snapshot = metadata(in.fieldMessage());
             }
         }
         return snapshot;
     }
 
-    private static Snapshot metadata(FieldReader in) {
+    private static Snapshot metadata(WireReader in) {
         ConfState state = ConfState.EMPTY;
         long index = 0;
         long term = 0;
-        while (in.next()) {
+        while (in.nextField()) {
             switch (in.field()) {
-                case CONFIGURATION -> state = configuration(in.message());
-                case INDEX -> index = in.number();
-                case TERM -> term = in.number();
+                case CONFIGURATION -> state = configuration(in.fieldMessage());
+                case INDEX -> index = in.fieldValue();
+                case TERM -> term = in.fieldValue();
                 default -> {}
             }
         }
         return new Snapshot(index, term, state, Entry.NO_DATA);
     }
 
-    private static ConfState configuration(FieldReader in) {
+    private static ConfState configuration(WireReader in) {
         long[][] ids = new long[NEXT_LEARNERS + 1][0];
         boolean autoLeave = false;
-        while (in.next()) {
+        while (in.nextField()) {
             int field = in.field();
             if (field >= VOTERS && field <= NEXT_LEARNERS) {
                 long[] more = Arrays.copyOf(ids[field], ids[field].length + 1);
-                more[more.length - 1] = in.number();
+                more[more.length - 1] = in.fieldValue();
                 ids[field] = more;
             } else if (field == AUTO_LEAVE) {
-                autoLeave = in.flag();
+                autoLeave = in.fieldValue() != 0;
             }
         }
         return new ConfState(

@@ -2,6 +2,8 @@ package dev.quoin.consensus.raft.algorithm.confchange;
 
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.EntryType;
+import dev.quoin.consensus.raft.algorithm.wire.WireReader;
+import dev.quoin.consensus.raft.algorithm.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,14 +28,12 @@ public final class ConfChangeCodec {
      * @param id the ID by which the proposer recognizes the entry
      */
     public static Entry singleProposal(long id, SingleChange change, byte[] context) {
-        ProtoWriter out = new ProtoWriter();
+        WireWriter out = new WireWriter();
         // etcd writes the fields in the order of their numbers, zero values included, except an empty context.
-        out.varint(1, id);
-        out.varint(2, change.type().code());
-        out.varint(3, change.nodeId());
-        if (context.length > 0) {
-            out.bytes(4, context);
-        }
+        out.varintField(1, id);
+        out.varintField(2, change.type().code());
+        out.varintField(3, change.nodeId());
+        out.optionalBytesField(4, context);
         return new Entry(0, 0, EntryType.CONF_CHANGE, out.toByteArray());
     }
 
@@ -52,39 +52,37 @@ public final class ConfChangeCodec {
 
     /** Returns the proposal ID of an entry in the older form, or 0 if it has none. */
     public static long proposalId(Entry entry) {
-        ProtoReader in = new ProtoReader(entry.data());
+        WireReader in = reader(entry.data());
         long id = 0;
-        while (in.next()) {
-            id = in.field() == 1 ? in.varint() : id;
+        while (nextField(in)) {
+            id = in.field() == 1 ? in.fieldValue() : id;
         }
         return id;
     }
 
     private static byte[] encode(ConfChange change) {
-        ProtoWriter out = new ProtoWriter();
-        out.varint(1, change.transition().code());
+        WireWriter out = new WireWriter();
+        out.varintField(1, change.transition().code());
         for (SingleChange single : change.changes()) {
-            ProtoWriter inner = new ProtoWriter();
-            inner.varint(1, single.type().code());
-            inner.varint(2, single.nodeId());
-            out.bytes(2, inner.toByteArray());
+            WireWriter inner = new WireWriter();
+            inner.varintField(1, single.type().code());
+            inner.varintField(2, single.nodeId());
+            out.optionalBytesField(2, inner.toByteArray());
         }
-        if (change.context().length > 0) {
-            out.bytes(3, change.context());
-        }
+        out.optionalBytesField(3, change.context());
         return out.toByteArray();
     }
 
     private static ConfChange decodeSingle(byte[] data) {
-        ProtoReader in = new ProtoReader(data);
+        WireReader in = reader(data);
         ChangeType type = ChangeType.ADD_NODE;
         long nodeId = 0;
         byte[] context = Entry.NO_DATA;
-        while (in.next()) {
+        while (nextField(in)) {
             switch (in.field()) {
-                case 2 -> type = ChangeType.ofCode(in.varint());
-                case 3 -> nodeId = in.varint();
-                case 4 -> context = in.bytes();
+                case 2 -> type = ChangeType.ofCode(in.fieldValue());
+                case 3 -> nodeId = in.fieldValue();
+                case 4 -> context = in.fieldBytes();
                 default -> {}
             }
         }
@@ -92,15 +90,15 @@ public final class ConfChangeCodec {
     }
 
     private static ConfChange decodeAny(byte[] data) {
-        ProtoReader in = new ProtoReader(data);
+        WireReader in = reader(data);
         Transition transition = Transition.AUTO;
         List<SingleChange> changes = new ArrayList<>();
         byte[] context = Entry.NO_DATA;
-        while (in.next()) {
+        while (nextField(in)) {
             switch (in.field()) {
-                case 1 -> transition = Transition.ofCode(in.varint());
-                case 2 -> changes.add(decodeOne(in.bytes()));
-                case 3 -> context = in.bytes();
+                case 1 -> transition = Transition.ofCode(in.fieldValue());
+                case 2 -> changes.add(decodeOne(in.fieldBytes()));
+                case 3 -> context = in.fieldBytes();
                 default -> {}
             }
         }
@@ -108,16 +106,30 @@ public final class ConfChangeCodec {
     }
 
     private static SingleChange decodeOne(byte[] data) {
-        ProtoReader in = new ProtoReader(data);
+        WireReader in = reader(data);
         ChangeType type = ChangeType.ADD_NODE;
         long nodeId = 0;
-        while (in.next()) {
+        while (nextField(in)) {
             switch (in.field()) {
-                case 1 -> type = ChangeType.ofCode(in.varint());
-                case 2 -> nodeId = in.varint();
+                case 1 -> type = ChangeType.ofCode(in.fieldValue());
+                case 2 -> nodeId = in.fieldValue();
                 default -> {}
             }
         }
         return new SingleChange(type, nodeId);
+    }
+
+    private static WireReader reader(byte[] data) {
+        return new WireReader(
+                data, 0, data.length, problem -> new ConfChangeException("damaged membership change: " + problem));
+    }
+
+    /** Advances to the next field. A membership change has no fixed-width fields, so one indicates corruption. */
+    private static boolean nextField(WireReader in) {
+        boolean found = in.nextField();
+        if (found && in.isFixedWidthField()) {
+            throw in.damaged("fixed-width field " + in.field());
+        }
+        return found;
     }
 }

@@ -77,7 +77,7 @@ class ConfChangeCodecTest {
                 ConfChangeCodec.singleProposal(5, ADD, new byte[20]).data(), 20);
         assertThatThrownBy(() -> ConfChangeCodec.decode(new Entry(1, 1, EntryType.CONF_CHANGE, data)))
                 .isInstanceOf(ConfChangeException.class)
-                .hasMessage("damaged membership change at byte 17 of 20");
+                .hasMessage("damaged membership change: count 20 at byte 17 of 20");
         assertThatThrownBy(() -> ConfChangeCodec.decode(Entry.proposal(data)))
                 .hasMessageContaining("does not change the membership");
     }
