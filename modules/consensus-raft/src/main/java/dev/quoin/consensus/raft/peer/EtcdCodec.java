@@ -128,7 +128,7 @@ public final class EtcdCodec {
             case READ_INDEX -> new ReadIndex(m.from, m.to, m.readId());
             case READ_INDEX_RESPONSE -> new ReadIndexResponse(m.from, m.to, m.term, m.index, m.readId());
             case STORAGE_APPEND, STORAGE_APPENDED, STORAGE_APPLY, STORAGE_APPLIED ->
-                throw new IllegalArgumentException("a message of kind " + m.type);
+                throw new IllegalArgumentException("unexpected local message type " + m.type);
         };
     }
 }

@@ -79,7 +79,7 @@ final class EtcdFields {
                 return type;
             }
         }
-        throw new IllegalArgumentException("a message of an etcd of the unknown kind " + code);
+        throw new IllegalArgumentException("etcd message of unknown type " + code);
     }
 
     private static Entry entry(WireReader in) {
@@ -116,7 +116,7 @@ final class EtcdFields {
     /** Returns the ID that matches a read response to its request. */
     long readId() {
         if (entries.size() != 1 || entries.getFirst().data().length != Long.BYTES) {
-            throw new IllegalArgumentException("a read of an etcd without its number");
+            throw new IllegalArgumentException("etcd read index message has no request ID");
         }
         return ByteBuffer.wrap(entries.getFirst().data()).getLong();
     }

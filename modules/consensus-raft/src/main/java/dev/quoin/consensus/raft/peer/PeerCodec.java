@@ -148,7 +148,7 @@ public final class PeerCodec {
             case READ_INDEX -> new ReadIndex(from, to, in.fixed(), in.varint());
             case READ_INDEX_RESPONSE -> new ReadIndexResponse(from, to, term, in.varint(), in.fixed());
             case STORAGE_APPEND, STORAGE_APPENDED, STORAGE_APPLY, STORAGE_APPLIED ->
-                throw in.damaged("a message of kind " + type);
+                throw in.damaged("unexpected local message type " + type);
         };
     }
 

@@ -117,7 +117,7 @@ final class PeerLinks implements PeerHandler {
         }
         PeerMessage message = numbered.message();
         if (message.to() != ownId || message instanceof InstallSnapshot) {
-            complain(from, "a message that is not for this member: " + message.type());
+            complain(from, "misaddressed or unexpected message of type " + message.type());
             return;
         }
         complainedOf.remove(from);
@@ -165,13 +165,13 @@ final class PeerLinks implements PeerHandler {
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
-        throw new IOException("a snapshot that is not for this member");
+        throw new IOException("the snapshot is not addressed to this member");
     }
 
     @Override
     public void called(String method, byte[] request, Completion<byte[]> answer) {
         answer.failed(new ClusterException(
-                ClusterException.Reason.REJECTED, "the consensus engine answers no question: " + method));
+                ClusterException.Reason.REJECTED, "the consensus engine does not serve this peer RPC: " + method));
     }
 
     /** Logs a warning, once per peer until that peer sends a valid message again. */

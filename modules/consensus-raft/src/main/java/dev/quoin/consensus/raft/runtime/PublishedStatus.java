@@ -184,7 +184,7 @@ final class PublishedStatus {
                     .log(
                             overloaded
                                     ? "refusing requests: too many committed entries are not applied yet"
-                                    : "taking requests again");
+                                    : "accepting requests again");
         }
     }
 

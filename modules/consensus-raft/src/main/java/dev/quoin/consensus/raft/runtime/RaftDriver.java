@@ -156,7 +156,7 @@ final class RaftDriver {
             boolean leaderless = node.lead() == 0;
             done.failed(new ClusterException(
                     leaderless ? ClusterException.Reason.NO_LEADER : ClusterException.Reason.LEADER_CHANGED,
-                    leaderless ? "there is no leader" : "leadership is being handed over"));
+                    leaderless ? "there is no leader" : "leadership is being transferred"));
         } else {
             changes.add(id, done, work.now(), leads);
         }

@@ -79,7 +79,7 @@ final class RaftMember implements ConsensusNode {
     @Override
     public synchronized void start() {
         if (threads != null || stopped) {
-            throw new IllegalStateException("started before, or closed");
+            throw new IllegalStateException("the member was already started or closed");
         }
         RaftThreads begun = new RaftThreads(options, context, log, spool, published);
         try {
@@ -111,7 +111,7 @@ final class RaftMember implements ConsensusNode {
         if (running == null) {
             done.failed(stoppedException());
         } else if (!running.read(done)) {
-            done.failed(new ClusterException(Reason.OVERLOADED, "too many reads wait"));
+            done.failed(new ClusterException(Reason.OVERLOADED, "too many reads are pending"));
         }
     }
 
@@ -131,7 +131,7 @@ final class RaftMember implements ConsensusNode {
         if (running == null) {
             done.failed(stoppedException());
         } else if (!running.request(driver -> driver.change(change, done), () -> done.failed(stoppedException()))) {
-            done.failed(new ClusterException(Reason.OVERLOADED, "too many requests wait"));
+            done.failed(new ClusterException(Reason.OVERLOADED, "too many requests are pending"));
         }
     }
 
@@ -141,7 +141,7 @@ final class RaftMember implements ConsensusNode {
         if (running == null) {
             done.failed(stoppedException());
         } else if (!running.request(driver -> driver.transfer(memberId, done), () -> done.failed(stoppedException()))) {
-            done.failed(new ClusterException(Reason.OVERLOADED, "too many requests wait"));
+            done.failed(new ClusterException(Reason.OVERLOADED, "too many requests are pending"));
         }
     }
 

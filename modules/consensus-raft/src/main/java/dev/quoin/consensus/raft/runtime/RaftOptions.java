@@ -62,7 +62,7 @@ record RaftOptions(
                         "snapshot-count",
                         ConfigType.INTEGER,
                         "10000",
-                        "Entries in the log, beyond those kept for slow followers, at which it is truncated.",
+                        "Number of log entries, beyond those kept for slow followers, that triggers a truncation.",
                         ConfigRange.atLeast("1"))
                 .key(
                         "snapshot-catchup-entries",
@@ -87,7 +87,7 @@ record RaftOptions(
                         "max-proposals",
                         ConfigType.INTEGER,
                         "8192",
-                        "Requests that may wait for the log.",
+                        "Maximum number of requests queued for the Raft log.",
                         ConfigRange.between("1", "1048576"))
                 .size(
                         "max-uncommitted-bytes",
@@ -118,7 +118,7 @@ record RaftOptions(
                         "cache-bytes",
                         MemoryShare.atMostDefault(MemoryPart.HEAP, 64),
                         "4MiB",
-                        "Size of the newest entries that stay in memory.",
+                        "Size of the in-memory cache of recent log entries.",
                         ConfigRange.between("0", "1GiB"))
                 .build();
     }

@@ -30,7 +30,7 @@ public final class RaftProvider implements ConsensusProvider {
 
     @Override
     public String description() {
-        return "Raft, on a log of its own in segment files";
+        return "Raft with a write-ahead log in segment files";
     }
 
     @Override

@@ -276,7 +276,7 @@ final class RaftThreads {
         boolean taken = raft.offerLazily(() -> withDriver(what, () -> {}), () -> urgent || reportsAwaited);
         if (!taken && !stopping) {
             host.fatal(
-                    "the inbox of the raft thread is full", new IllegalStateException("more work than was handed out"));
+                    "the inbox of the raft thread is full", new IllegalStateException("received more reports than requests were dispatched"));
         }
     }
 
@@ -386,7 +386,7 @@ final class RaftThreads {
 
     private void arrived(InstallSnapshot snapshot) throws IOException {
         if (!request(driver -> driver.snapshotArrived(snapshot), () -> {})) {
-            throw new IOException("too many requests wait");
+            throw new IOException("too many requests are pending");
         }
     }
 

@@ -89,7 +89,7 @@ final class EntryReader implements AutoCloseable {
         if (seal != null && data.length > 0) {
             data = seal.open(index, data);
             if (data == null) {
-                throw new LogDamage(scanner.position(), "the encrypted entry " + index + " is not what was written");
+                throw new LogDamage(scanner.position(), "the encrypted entry " + index + " failed authentication");
             }
         }
         return new Entry(scanner.bodyLong(Long.BYTES), index, type, data);

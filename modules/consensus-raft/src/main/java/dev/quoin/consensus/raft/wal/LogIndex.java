@@ -172,7 +172,7 @@ final class LogIndex {
             }
         }
         if (high < 0 || points.get(low).index > index) {
-            throw new IllegalStateException("index " + index + " lies before the log");
+            throw new IllegalStateException("index " + index + " precedes the first index of the log");
         }
         return low;
     }

@@ -59,7 +59,7 @@ public final class LogStore implements AutoCloseable {
             if (segments.fits(disk.sealing())) {
                 return opened;
             }
-            LOG.info("writing the log in {} again, because its encryption has changed", directory);
+            LOG.info("rewriting the log in {} because its encryption settings have changed", directory);
             opened.writeAgain();
             return open(disk, directory, identity, options);
         } catch (IOException e) {
@@ -159,7 +159,7 @@ public final class LogStore implements AutoCloseable {
         }
         if (from >= end || end > lastIndex() + 1) {
             throw new IllegalArgumentException(
-                    "entries " + from + " to " + end + " asked of a log that ends at " + lastIndex());
+                    "entries " + from + " to " + end + " were requested, but the log ends at " + lastIndex());
         }
         try {
             return reader.read(from, end, maxBytes);
@@ -287,7 +287,7 @@ public final class LogStore implements AutoCloseable {
         long expected = index.lastIndex() + 1;
         if (entries.getFirst().index() > expected) {
             throw new IllegalArgumentException(
-                    "entry " + entries.getFirst().index() + " appended where " + expected + " is next");
+                    "entry " + entries.getFirst().index() + " would leave a gap in the log; expected index " + expected);
         }
         newPoints.clear();
         TailWriter tail = segments.tail();

@@ -61,7 +61,7 @@ final class Recovery {
         int begin = beginOfRow(found);
         TailWriter tail = readAll(found.subList(begin, found.size()));
         for (Segment remain : found.subList(0, begin)) {
-            LOG.info("removing log segment {}, which was compacted away before", remain.path());
+            LOG.info("removing log segment {}, left over from an earlier compaction", remain.path());
             files.disk().delete(remain.path());
         }
         files.disk().syncDirectory(files.directory());

@@ -61,7 +61,7 @@ final class Replay {
             takeIn(segment, scanner);
         }
         if (scanner.end() == SegmentHeader.BYTES) {
-            throw new LogDamage(SegmentHeader.BYTES, "no valid record where every segment has one");
+            throw new LogDamage(SegmentHeader.BYTES, "the segment has no valid first record");
         }
         return scanner;
     }

@@ -90,10 +90,10 @@ record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long
      */
     void checkPlace(Segment segment, @Nullable Integer chain) throws LogDamage {
         if (sequence != segment.sequence() || firstIndex != segment.firstIndex()) {
-            throw new LogDamage(0, "the header is that of another segment");
+            throw new LogDamage(0, "the header does not match the file name");
         }
         if (chain != null && previousCrc != chain) {
-            throw new LogDamage(0, "it does not follow the last record of the segment before");
+            throw new LogDamage(0, "the checksum chain does not continue from the previous segment");
         }
     }
 

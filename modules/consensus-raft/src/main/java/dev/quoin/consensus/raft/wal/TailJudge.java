@@ -80,7 +80,7 @@ final class TailJudge {
         }
         if (!in.headerFits(offset, salt)) {
             if (!missesSector(headerEnd)) {
-                throw new LogDamage(offset, "the header of a record does not match its check");
+                throw new LogDamage(offset, "a record header does not match its checksum");
             }
             return;
         }

@@ -72,7 +72,7 @@ class SnapshotTest {
         leader.receive(AppendResponse.accepted(3, 1, 2, 9));
         assertThat(follower(leader).state()).isEqualTo(ProgressState.SNAPSHOT);
         assertThat(leader.sent(InstallSnapshot.class))
-                .as("it is on its way already")
+                .as("a snapshot is already in flight")
                 .isEmpty();
         leader.receive(AppendResponse.accepted(3, 1, 2, 10));
         assertThat(follower(leader).state()).isEqualTo(ProgressState.REPLICATE);

@@ -136,7 +136,7 @@ class EtcdCodecTest {
                 .addEntries(dev.quoin.protocol.raft.Entry.newBuilder().setData(ByteString.copyFromUtf8("x")))
                 .build()
                 .toByteArray();
-        assertThatThrownBy(() -> EtcdCodec.decode(read)).hasMessage("a read of an etcd without its number");
+        assertThatThrownBy(() -> EtcdCodec.decode(read)).hasMessage("etcd read index message has no request ID");
     }
 
     private static byte[] encode(PeerMessage message) {

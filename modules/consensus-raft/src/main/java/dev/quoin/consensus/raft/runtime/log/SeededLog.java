@@ -61,7 +61,7 @@ public final class SeededLog {
             long expected = next < 0 ? log.lastIndex() + 1 : next;
             if (entry.index() > expected || entry.index() <= seed.state().index()) {
                 throw new ClusterException(
-                        Reason.CORRUPT, "entry " + entry.index() + " follows where " + expected + " is next");
+                        Reason.CORRUPT, "entry " + entry.index() + " is out of sequence; expected index " + expected);
             }
             if (entry.index() < expected && !batch.isEmpty()) {
                 // This entry overwrites earlier ones, which only the first entry of a batch may do.

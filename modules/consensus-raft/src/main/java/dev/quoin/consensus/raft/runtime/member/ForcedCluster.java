@@ -60,7 +60,7 @@ public final class ForcedCluster {
                 .addKeyValue("local-member-id", Long.toHexString(ownId))
                 .addKeyValue("commit-index", end)
                 .addKeyValue("known-commit-index", state.commit())
-                .log("this member is forced to be the only one of its cluster");
+                .log("forced a new cluster with this member as its only member");
     }
 
     private ConfState membersAt(long last) {
@@ -85,7 +85,7 @@ public final class ForcedCluster {
     private List<Entry> changes(ConfState members, MemberChange self) {
         if (members.isJoint()) {
             throw new ClusterException(
-                    Reason.REJECTED, "the log ends within a change of several members, which cannot be cut short");
+                    Reason.REJECTED, "cannot force a new cluster: the log ends in a joint configuration");
         }
         List<Entry> changes = new ArrayList<>();
         if (!members.voters().contains(ownId)) {

@@ -64,7 +64,7 @@ public final class PendingChanges {
             if (pending.atLeader && found.contains(change.getKey())) {
                 byId.put(change.getKey(), new Pending(pending.done, pending.begun, false));
             } else if (pending.atLeader) {
-                fail(change.getKey(), Reason.CHANGE_PENDING, "another membership change has not ended yet");
+                fail(change.getKey(), Reason.CHANGE_PENDING, "another membership change is still pending");
             }
         }
     }

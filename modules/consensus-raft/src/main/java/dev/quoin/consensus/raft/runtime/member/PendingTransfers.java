@@ -21,7 +21,7 @@ public final class PendingTransfers {
 
     public void begin(RaftNode node, long to, Completion<Void> done, long now) {
         if (node.lead() == 0) {
-            done.failed(new ClusterException(Reason.NO_LEADER, "there is no leader to hand over"));
+            done.failed(new ClusterException(Reason.NO_LEADER, "there is no leader to transfer leadership from"));
         } else if (!node.config().voters().contains(to)) {
             done.failed(
                     new ClusterException(Reason.BAD_TRANSFEREE, "member " + Long.toHexString(to) + " is not a voter"));

@@ -226,7 +226,7 @@ public final class SnapshotSpool {
         private SpoolWriter require() throws IOException {
             SpoolWriter open = file;
             if (open == null) {
-                throw new IOException(path + ": the stream has ended before");
+                throw new IOException(path + ": the snapshot stream is already closed");
             }
             return open;
         }

@@ -101,7 +101,7 @@ public final class SnapshotStage {
             discard();
             spool.removeAnnouncement();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("cannot remove the remains of a snapshot; the next start does: {}", e.getMessage());
+            LOG.warn("cannot remove leftover snapshot files; the next start removes them: {}", e.getMessage());
         }
         occupied.set(false);
     }

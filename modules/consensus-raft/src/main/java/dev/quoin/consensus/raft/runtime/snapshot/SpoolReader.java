@@ -42,7 +42,7 @@ final class SpoolReader implements AutoCloseable {
             long magic = head.getLong();
             int version = head.getInt();
             if (magic != MAGIC || version != VERSION && version != SEALED_VERSION) {
-                throw new IOException(path + ": not a snapshot of a version that this program knows");
+                throw new IOException(path + ": not a snapshot file, or an unsupported version");
             }
             byte[] first = read(length(head, MAX_HEADER_BYTES)).array();
             this.seal = version == SEALED_VERSION ? disk.sealing().open(path, first, owner) : null;

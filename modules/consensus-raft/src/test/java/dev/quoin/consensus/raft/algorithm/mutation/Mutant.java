@@ -21,7 +21,7 @@ final class Mutant {
         String apply(String source) {
             int at = source.indexOf(fragment);
             if (at < 0 || source.indexOf(fragment, at + 1) >= 0) {
-                throw new AssertionError(file + " does not hold exactly once: " + fragment);
+                throw new AssertionError(file + " must contain exactly once: " + fragment);
             }
             return source.replace(fragment, replacement);
         }

@@ -20,7 +20,7 @@ final class Promises {
         if (node.role() == Role.LEADER) {
             RaftNode other = leaders.putIfAbsent(node.term(), node);
             if (other != null && other != node) {
-                throw new AssertionError("term %d is led by %d and by %d, each in a life of its own"
+                throw new AssertionError("term %d was won twice, by %d and by %d"
                         .formatted(node.term(), other.id(), node.id()));
             }
         }
@@ -46,7 +46,7 @@ final class Promises {
     void readServed(ReadState read) {
         long needed = asked.get(read.requestId());
         if (read.index() < needed) {
-            throw new AssertionError("read at %d does not see what was applied at %d".formatted(read.index(), needed));
+            throw new AssertionError("read index %d is below the earlier applied index %d".formatted(read.index(), needed));
         }
     }
 
