@@ -1,6 +1,6 @@
 /**
- * Quoin's own Raft: a pure algorithm, a log in segment files, and the threads that run them. A plugin: it provides, and
- * exports nothing.
+ * Implements Raft: a deterministic algorithm, a write-ahead log, and the threads that run them. This module is a
+ * plugin: it provides a service and exports no package.
  */
 module dev.quoin.consensus.raft {
     requires static org.jspecify;

@@ -247,7 +247,7 @@ public final class RaftNode {
         return raft.id;
     }
 
-    /** Returns the latest term it has seen. */
+    /** Returns the current term. */
     public long term() {
         return raft.term;
     }
@@ -262,7 +262,7 @@ public final class RaftNode {
         return raft.role;
     }
 
-    /** Returns the highest index it knows to be committed. */
+    /** Returns the commit index. */
     public long committed() {
         return raft.log.committed();
     }
@@ -277,12 +277,12 @@ public final class RaftNode {
         return raft.log.applying().applied();
     }
 
-    /** Returns the index up to which its own log is durable. */
+    /** Returns the index up to which the local log is durable. */
     public long stableIndex() {
         return raft.log.stableIndex();
     }
 
-    /** Returns the index of the last entry of its log. */
+    /** Returns the index of the last log entry. */
     public long lastIndex() {
         return raft.log.lastIndex();
     }

@@ -238,7 +238,7 @@ final class RaftThreads {
         return taken;
     }
 
-    /** Raft repeats a lost message of any other kind, but not a proposal. So proposals have their own queue. */
+    /** Queues a peer message. Proposals have their own queue, because Raft resends every other lost message. */
     private void received(PeerLinks.Received received) {
         if (!(received.message() instanceof Propose proposal)) {
             messages.offer(received);

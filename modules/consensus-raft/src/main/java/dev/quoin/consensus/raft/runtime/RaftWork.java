@@ -78,7 +78,7 @@ final class RaftWork {
         return toLog.add(append);
     }
 
-    /** A staged state does not survive a crash, so the log must not be cut before the state machine has switched. */
+    /** A staged state does not survive a crash, so the log must not be truncated before the state machine has switched. */
     private void commitStaged(Snapshot snapshot) {
         toLog.hold(true);
         toApply.add(() -> {
@@ -127,7 +127,7 @@ final class RaftWork {
         toApply.add(() -> applier.take(apply));
     }
 
-    /** Completes an installation, after the log was cut. */
+    /** Completes an installation, after the log was truncated. */
     void install(Snapshot snapshot) {
         toApply.add(() -> {
             if (machine.stagesSnapshots()) {

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * thread.
  *
  * <p>A stalled leader transfers leadership and never just steps down, so the cluster keeps a leader if no other member
- * does better. Leadership must not circle among equally slow members:
+ * does better. Leadership must not rotate among equally slow members:
  *
  * <ul>
  *   <li>If the log is stalled, the leader needs proof that the others are faster: they commit without it, and its own

@@ -47,7 +47,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void answerToAppendWaitsUntilTheEntriesAreWritten() {
+    void appendResponseWaitsUntilEntriesAreDurable() {
         Peer peer = peer();
         peer.node.step(append(2, 1, 1, 1, 1, entry(1, 2)));
         peer.takeReady();
@@ -135,7 +135,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void termIsNotLedAgainAfterARestart() {
+    void cannotWinSameTermAgainAfterRestart() {
         Peer before =
                 Peer.oneOfThree(builder -> builder.asyncStorageWrites(true).preVote(false));
         before.node.campaign();
@@ -153,7 +153,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void preVotesAreAskedForAtOnce() {
+    void requestsPreVotesImmediately() {
         Peer peer = peer();
         peer.node.campaign();
         peer.takeReady();
@@ -161,7 +161,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void leaderCountsItselfOnlyForWhatIsWritten() {
+    void leaderCountsOnlyItsDurableEntries() {
         Peer leader = peer().lead(2);
         leader.node.propose(new byte[] {1});
         leader.takeReady();
@@ -182,7 +182,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void nothingIsAppliedThatIsNotStableHere() {
+    void appliesOnlyLocallyDurableEntries() {
         Peer peer = peer();
         peer.node.step(append(2, 1, 1, 1, 2, entry(1, 2), entry(1, 3)));
         peer.takeReady();
@@ -249,7 +249,7 @@ class AsyncStorageTest {
     }
 
     @Test
-    void commitIndexIsRaisedToWhatIsApplied() {
+    void raisesCommitIndexToAppliedIndex() {
         Peer before = peer();
         before.receive(append(2, 1, 1, 1, 1, entry(1, 2), entry(1, 3)));
         assertThat(before.storage.initialHardState().commit()).isEqualTo(1);

@@ -111,7 +111,7 @@ class ElectionTest {
     }
 
     @Test
-    void oneVoteForOneTerm() {
+    void grantsOneVotePerTerm() {
         Peer peer = plain();
         peer.receive(vote(2, 1, 1));
         peer.receive(new VoteRequest(3, 1, 2, false, 9, 1, false));
@@ -192,7 +192,7 @@ class ElectionTest {
     }
 
     @Test
-    void preVoteRaisesNobodysTerm() {
+    void preVoteDoesNotRaiseTerms() {
         Peer peer = careful();
         peer.receive(preVote(5));
         assertThat(peer.node.term()).isEqualTo(1);
@@ -206,7 +206,7 @@ class ElectionTest {
     }
 
     @Test
-    void grantOfPreVoteIsOfTheTermAskedFor() {
+    void preVoteGrantCarriesRequestedTerm() {
         Peer peer = careful();
         peer.receive(preVote(5));
         assertThat(peer.sent(VoteResponse.class)).containsExactly(VoteResponse.granted(1, 2, 5, true));
@@ -268,7 +268,7 @@ class ElectionTest {
     }
 
     @Test
-    void leaseDoesNotStandInTheWayOfTransfer() {
+    void leaseDoesNotBlockTransfer() {
         Peer peer = careful();
         peer.receive(new Heartbeat(3, 1, 1, 1, 0));
         peer.takeSent();
@@ -277,7 +277,7 @@ class ElectionTest {
     }
 
     @Test
-    void leaderOfLowerTermGetsAnAnswer() {
+    void notifiesLeaderOfLowerTerm() {
         Peer peer = careful();
         peer.receive(new Heartbeat(3, 1, 9, 1, 0));
         peer.takeSent();

@@ -77,7 +77,7 @@ class LogReplicationTest {
     }
 
     @Test
-    void commandsProposedTogetherTravelTogether() {
+    void sendsBatchOfCommandsInOneAppend() {
         Peer peer = peer().lead(2);
         peer.receive(AppendResponse.accepted(2, 1, 2, 2));
         peer.takeSent();
@@ -89,7 +89,7 @@ class LogReplicationTest {
     }
 
     @Test
-    void leaderCommitsWhenMajorityHolds() {
+    void commitsEntriesStoredOnMajority() {
         Peer peer = peer().lead(2);
         peer.propose("a");
         assertThat(peer.node.committed()).isEqualTo(1);
@@ -130,7 +130,7 @@ class LogReplicationTest {
     }
 
     @Test
-    void followerRefusesWhereLogsDiffer() {
+    void followerRejectsAppendIfLogsDiffer() {
         Peer peer = withLog(1, 1);
         peer.receive(new Append(2, 1, 2, 5, 2, 1, entries(6, 2)));
         assertThat(peer.sent(AppendResponse.class)).containsExactly(new AppendResponse(1, 2, 2, 5, true, 3, 1));
@@ -182,7 +182,7 @@ class LogReplicationTest {
     }
 
     @Test
-    void heartbeatCommitIsWhatTheFollowerIsKnownToHold() {
+    void capsHeartbeatCommitAtMatchIndex() {
         Peer peer = peer().lead(2);
         peer.propose("a");
         peer.receive(AppendResponse.accepted(2, 1, 2, 3));

@@ -121,7 +121,7 @@ class MembershipTest {
     }
 
     @Test
-    void vetoedChangeIsDoneWith() {
+    void vetoedChangeDoesNotBlockLaterChanges() {
         Group group = Group.of(3).elect(1);
         for (long id = 1; id <= 3; id++) {
             group.peer(id).vetoes =
@@ -297,7 +297,7 @@ class MembershipTest {
     }
 
     @Test
-    void newClusterBeginsWithItsMembersInTheLog() {
+    void bootstrapWritesInitialMembersToLog() {
         Group group = Group.of(3);
         for (long id = 1; id <= 3; id++) {
             Peer fresh = Peer.restart(id, new MemoryStorage(), b -> b.asyncStorageWrites(true));

@@ -22,7 +22,7 @@ class RaftCorporaTest {
     private static final int FILES = 41;
 
     @TestFactory
-    Stream<DynamicTest> everyFileGivesItsOutput() {
+    Stream<DynamicTest> matchesEveryCorpusFile() {
         Optional<Path> folder = Corpora.folder();
         assumeTrue(folder.isPresent(), "raft corpora are absent: set " + Corpora.LOCATION + " to their directory");
         List<Path> interaction = Corpora.files(folder.get(), "interaction");

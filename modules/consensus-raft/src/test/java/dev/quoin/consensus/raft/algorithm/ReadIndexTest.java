@@ -146,7 +146,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void numbersOfRoundsAreNeverUsedTwice() {
+    void neverReusesReadRoundNumbers() {
         Peer peer = leader();
         Set<Long> seen = new HashSet<>();
         for (int term = 0; term < 3; term++) {

@@ -67,7 +67,7 @@ class SnapshotTest {
     }
 
     @Test
-    void snapshotStateEndsWhenTheLogReachesBackFarEnough() {
+    void leavesSnapshotStateOnceLogHasNextEntry() {
         Peer leader = leaderThatSent();
         leader.receive(AppendResponse.accepted(3, 1, 2, 9));
         assertThat(follower(leader).state()).isEqualTo(ProgressState.SNAPSHOT);
@@ -83,7 +83,7 @@ class SnapshotTest {
     }
 
     @Test
-    void anyStateFromWhichTheLogGoesOnWillDo() {
+    void resumesAfterAnySnapshotThatTheLogContinues() {
         Peer leader = leader();
         leader.propose("c10");
         leader.receive(AppendResponse.accepted(2, 1, 2, 12));

@@ -97,7 +97,7 @@ class PeerCodecTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void noFlippedBitDoesHarm(PeerMessage message) {
+    void flippedBitsCauseNoUnexpectedException(PeerMessage message) {
         byte[] bytes = join(PeerCodec.encode(message, 77));
         for (int bit = 0; bit < 8 * Math.min(bytes.length, 200); bit++) {
             bytes[bit / 8] ^= (byte) (1 << bit % 8);

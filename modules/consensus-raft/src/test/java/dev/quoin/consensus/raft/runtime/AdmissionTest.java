@@ -73,7 +73,7 @@ class AdmissionTest {
     }
 
     @Test
-    void writesThatWaitAreRefusedAtTheEnd() {
+    void failsWaitingWritesOnStop() {
         SimMember leader = cluster.awaitLeader();
         cluster.network().isolate(leader.id(), List.of(1L, 2L, 3L));
         leader.node().readIndex(new Answer<>());

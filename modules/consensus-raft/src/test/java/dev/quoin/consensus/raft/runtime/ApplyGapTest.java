@@ -19,7 +19,7 @@ class ApplyGapTest {
     }
 
     @Test
-    void urgentProposalsWaitForTwiceAsMany() {
+    void urgentProposalsTolerateTwiceTheApplyGap() {
         assertThat(takenDuringTheApplyOf(100, "70", Priority.NORMAL)).isFalse();
         assertThat(takenDuringTheApplyOf(100, "70", Priority.URGENT)).isTrue();
         assertThat(takenDuringTheApplyOf(100, "5", Priority.URGENT)).isFalse();

@@ -13,7 +13,7 @@ class FirstElectionTest {
     private static final long ELECTION_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
     @Test
-    void comesBeforeAWholeElectionTimeoutHasPassed() {
+    void startsBeforeFullElectionTimeout() {
         assertThat(untilLed("true")).isLessThan(ELECTION_TIMEOUT);
     }
 

@@ -29,7 +29,7 @@ class RaftOptionsTest {
     }
 
     @Test
-    void noLimitOfFilesKeepsThemAll() {
+    void keepsAllSegmentsIfMaxWalsIsZero() {
         assertThat(options(Map.of()).log().keptFiles()).isEqualTo(5);
         assertThat(options(Map.of("max-wals", "0")).log().keptFiles()).isEqualTo(Integer.MAX_VALUE);
     }

@@ -47,7 +47,7 @@ class LogDamageTest {
     }
 
     @Test
-    void aZeroedSectorIsRefusedUnlessNothingWasThere() throws IOException {
+    void rejectsZeroedSectorUnlessItWasEmpty() throws IOException {
         writeTwoSegments();
         for (Path segment : Logs.segments(disk)) {
             byte[] before = disk.content(segment);
@@ -141,7 +141,7 @@ class LogDamageTest {
     }
 
     @Test
-    void aTornTailIsRepairedOnceAndTheLogGoesOn() throws IOException {
+    void repairsTornTailOnceAndAcceptsAppends() throws IOException {
         writeTwoSegments();
         Path last = Logs.segments(disk).getLast();
         long end = extent(last).end;

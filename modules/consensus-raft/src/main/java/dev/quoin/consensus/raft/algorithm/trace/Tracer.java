@@ -35,7 +35,7 @@ public interface Tracer {
         WARN,
         /** A refused operation. */
         ERROR,
-        /** The member cannot go on; an {@link InvariantViolation} follows. */
+        /** The member cannot continue; an {@link InvariantViolation} follows. */
         FATAL
     }
 }

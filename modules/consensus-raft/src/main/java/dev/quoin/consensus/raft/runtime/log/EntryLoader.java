@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads old entries on a thread of its own, so that the raft thread never waits for the disk. Owned by the raft thread.
+ * Reads old entries on a separate thread, so that the raft thread never waits for the disk. Owned by the raft thread.
  *
  * <p>The result of a read is visible only while {@code onLoaded} runs. Every follower or apply batch that needs it
  * takes it then, so no entries are retained here.

@@ -32,7 +32,7 @@ public final class PendingTransfers {
         }
     }
 
-    @SuppressWarnings("NullAway") // A completion of nothing takes null.
+    @SuppressWarnings("NullAway") // A Completion<Void> takes null.
     public void leaderIs(long leader) {
         end(waiting -> waiting.to == leader, waiting -> waiting.done.done(null));
     }

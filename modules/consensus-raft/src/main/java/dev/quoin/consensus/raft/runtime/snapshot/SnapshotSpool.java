@@ -72,7 +72,7 @@ public final class SnapshotSpool {
     }
 
     /**
-     * Begins the file that names a staged snapshot. It takes no parts, and is durable before the arrival is reported.
+     * Begins the file that names a staged snapshot. It holds no state, and is durable before the arrival is reported.
      */
     SnapshotReceiver announce(InstallSnapshot message, byte[] encoded, Arrival arrival) throws IOException {
         return new Receiver(message, encoded, arrival, directory.resolve(ANNOUNCEMENT));

@@ -46,7 +46,7 @@ public final class SnapshotStage {
     }
 
     /**
-     * Cuts the log if the state machine has switched to a snapshot that the log lacks. No other thread may be writing
+     * Truncates the log if the state machine has switched to a snapshot that the log lacks. No other thread may be writing
      * the log.
      */
     public static void alignLog(SnapshotSpool spool, LogStore log, long applied) throws IOException {

@@ -46,7 +46,7 @@ class ConfChangeCodecTest {
     }
 
     @Test
-    void leavingTakesNoData() {
+    void encodesLeaveWithoutData() {
         Entry entry = ConfChangeCodec.proposal(ConfChange.leave());
         assertThat(entry.data()).isEmpty();
         assertThat(ConfChangeCodec.decode(entry).leavesJoint()).isTrue();

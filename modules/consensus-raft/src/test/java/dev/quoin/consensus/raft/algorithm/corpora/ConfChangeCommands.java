@@ -7,7 +7,7 @@ import dev.quoin.consensus.raft.algorithm.tracker.ProgressTracker;
 import java.util.List;
 
 /**
- * The commands of the confchange corpus. The log grows by one entry with each, which shows in the progress of new
+ * The commands of the confchange corpus. The log grows by one entry per command, which shows in the progress of new
  * members.
  */
 final class ConfChangeCommands {

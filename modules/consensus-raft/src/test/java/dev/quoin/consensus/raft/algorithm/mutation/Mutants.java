@@ -19,21 +19,21 @@ final class Mutants {
                 Mutant.of(
                         1,
                         "append responses are sent before the write",
-                        "AsyncStorageTest.answerToAppendWaitsUntilTheEntriesAreWritten",
+                        "AsyncStorageTest.appendResponseWaitsUntilEntriesAreDurable",
                         "Outbox",
                         held,
                         "message.to() == ownId || message instanceof VoteResponse || beginsTerm(message)"),
                 Mutant.of(
                         1,
                         "votes are requested before the term is durable",
-                        "AsyncStorageTest.termIsNotLedAgainAfterARestart",
+                        "AsyncStorageTest.cannotWinSameTermAgainAfterRestart",
                         "Outbox",
                         held,
                         "message instanceof AppendResponse || message instanceof VoteResponse"),
                 Mutant.of(
                         1,
                         "pre-vote requests wait for a write",
-                        "AsyncStorageTest.preVotesAreAskedForAtOnce",
+                        "AsyncStorageTest.requestsPreVotesImmediately",
                         "Outbox",
                         "!request.preVote() && !asksEarly",
                         "!asksEarly"),
@@ -55,7 +55,7 @@ final class Mutants {
                 Mutant.of(
                         1,
                         "a leader counts its own entries before they are durable",
-                        "AsyncStorageTest.leaderCountsItselfOnlyForWhatIsWritten",
+                        "AsyncStorageTest.leaderCountsOnlyItsDurableEntries",
                         "LeaderReplication",
                         "raft.outbox.send(AppendResponse.accepted(raft.id, raft.id, raft.term, raft.log.lastIndex()));",
                         "java.util.Objects.requireNonNull(raft.tracker.progress(raft.id))"
@@ -77,7 +77,7 @@ final class Mutants {
                 Mutant.of(
                         3,
                         "entries are applied that are not stable here",
-                        "AsyncStorageTest.nothingIsAppliedThatIsNotStableHere",
+                        "AsyncStorageTest.appliesOnlyLocallyDurableEntries",
                         "log/Applying",
                         "return unstableToo ? log.committed() : Math.min(log.committed(), log.stableIndex());",
                         "return log.committed();"),
@@ -91,7 +91,7 @@ final class Mutants {
                 Mutant.of(
                         15,
                         "the commit index restarts below the applied index",
-                        "AsyncStorageTest.commitIndexIsRaisedToWhatIsApplied",
+                        "AsyncStorageTest.raisesCommitIndexToAppliedIndex",
                         "RaftState",
                         "log.commitTo(Math.max(state.commit(), applied));",
                         "log.commitTo(state.commit());"));
@@ -126,7 +126,7 @@ final class Mutants {
                 Mutant.of(
                                 5,
                                 "a vetoed change stays pending",
-                                "MembershipTest.vetoedChangeIsDoneWith",
+                                "MembershipTest.vetoedChangeDoesNotBlockLaterChanges",
                                 "Memberships",
                                 "raft.pendingConfIndex > applied",
                                 "raft.pendingConfIndex > 0")
@@ -145,7 +145,7 @@ final class Mutants {
                 Mutant.of(
                         11,
                         "read numbers restart in each term",
-                        "ReadIndexTest.numbersOfRoundsAreNeverUsedTwice",
+                        "ReadIndexTest.neverReusesReadRoundNumbers",
                         "read/ReadQueue",
                         "confirmed += waiting.size();",
                         "confirmed = 0;"),
@@ -177,28 +177,28 @@ final class Mutants {
                 Mutant.of(
                         8,
                         "a request for a pre-vote raises the term",
-                        "ElectionTest.preVoteRaisesNobodysTerm",
+                        "ElectionTest.preVoteDoesNotRaiseTerms",
                         "Dispatcher",
                         "message instanceof VoteRequest request && request.preVote())",
                         "message instanceof VoteRequest request && request.term() < 0)"),
                 Mutant.of(
                         8,
                         "a granted pre-vote raises the term",
-                        "ElectionTest.preVoteRaisesNobodysTerm",
+                        "ElectionTest.preVoteDoesNotRaiseTerms",
                         "Dispatcher",
                         "response.preVote() && !response.reject()",
                         "response.term() < 0"),
                 Mutant.of(
                         8,
                         "a pre-candidate begins a term",
-                        "ElectionTest.preVoteRaisesNobodysTerm",
+                        "ElectionTest.preVoteDoesNotRaiseTerms",
                         "Elections",
                         "raft.role = Role.PRE_CANDIDATE;",
                         "raft.role = Role.PRE_CANDIDATE; raft.term++;"),
                 Mutant.of(
                         8,
                         "a pre-vote grant carries the voter's term",
-                        "ElectionTest.grantOfPreVoteIsOfTheTermAskedFor",
+                        "ElectionTest.preVoteGrantCarriesRequestedTerm",
                         "Elections",
                         "VoteResponse.granted(raft.id, request.from(), request.term(), request.preVote())",
                         "VoteResponse.granted(raft.id, request.from(), raft.term, request.preVote())"),
@@ -212,14 +212,14 @@ final class Mutants {
                 Mutant.of(
                         9,
                         "the leader's lease blocks transfers",
-                        "ElectionTest.leaseDoesNotStandInTheWayOfTransfer",
+                        "ElectionTest.leaseDoesNotBlockTransfer",
                         "Elections",
                         "if (request.transfer() || !inLease) {",
                         "if (!inLease) {"),
                 Mutant.of(
                         9,
                         "a heartbeat of a lower term gets no response",
-                        "ElectionTest.leaderOfLowerTermGetsAnAnswer",
+                        "ElectionTest.notifiesLeaderOfLowerTerm",
                         "Dispatcher",
                         "case Heartbeat heartbeat when notifiesStaleLeaders() -> notifyStaleLeader(heartbeat);",
                         ""));
@@ -244,7 +244,7 @@ final class Mutants {
                 Mutant.of(
                         12,
                         "heartbeats carry a commit index above the match index",
-                        "LogReplicationTest.heartbeatCommitIsWhatTheFollowerIsKnownToHold",
+                        "LogReplicationTest.capsHeartbeatCommitAtMatchIndex",
                         "LeaderReplication",
                         "Math.min(follower.match(), raft.log.committed())",
                         "raft.log.committed()"));
@@ -283,14 +283,14 @@ final class Mutants {
                 Mutant.of(
                         14,
                         "only the sent snapshot ends the snapshot state",
-                        "SnapshotTest.anyStateFromWhichTheLogGoesOnWillDo",
+                        "SnapshotTest.resumesAfterAnySnapshotThatTheLogContinues",
                         "LeaderReplication",
                         "follower.match() + 1 >= raft.log.firstIndex()",
                         "follower.match() >= follower.pendingSnapshot()"),
                 Mutant.of(
                         14,
                         "any response ends the snapshot state",
-                        "SnapshotTest.snapshotStateEndsWhenTheLogReachesBackFarEnough",
+                        "SnapshotTest.leavesSnapshotStateOnceLogHasNextEntry",
                         "LeaderReplication",
                         "follower.match() + 1 >= raft.log.firstIndex()",
                         "follower.match() >= 0"),

@@ -33,7 +33,7 @@ class MutationRunTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> brokenPointIsNoticed() {
+    Stream<DynamicTest> detectsEveryMutant() {
         return Mutants.all().stream().map(mutant -> DynamicTest.dynamicTest(mutant.toString(), () -> notice(mutant)));
     }
 
