@@ -49,7 +49,8 @@ final class ElectionLog {
         boolean began = before == Role.FOLLOWER && node.role() != Role.FOLLOWER;
         if (began) {
             String reason = leader == 0 ? withoutLeader : withLeader;
-            begun.computeIfAbsent(reason, this::gauge).set(host.clock().wallMillis() / MILLIS);
+            long wholeSeconds = host.clock().wallMillis() / MILLIS;
+            begun.computeIfAbsent(reason, this::gauge).set((double) wholeSeconds);
             LOG.atInfo()
                     .addKeyValue("local-member-id", Long.toHexString(node.id()))
                     .addKeyValue("term", term)

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A bounded queue from many threads to one agent. It occupies one slot in the agent's inbox regardless of its length,
  * so it never crowds out reports from the engine's own threads.
  */
-final class Intake<T extends Object> {
+final class Intake<T> {
     private final MpscArrayQueue<T> queue;
     private final int capacity;
     private final long maxWeight;

@@ -128,6 +128,7 @@ final class PeerLinks implements PeerHandler {
      * Decodes a message. etcd does not number proposals and its connection does not duplicate them, so they get a fresh
      * number. An etcd message fills the whole array.
      */
+    @SuppressWarnings("ByteBufferBackingArray") // An etcd message always wraps a whole array.
     private PeerCodec.Numbered decode(PeerLanguage language, ByteBuffer bytes) {
         return language == PeerLanguage.ETCD
                 ? new PeerCodec.Numbered(EtcdCodec.decode(bytes.array()), numbers.getAndIncrement())

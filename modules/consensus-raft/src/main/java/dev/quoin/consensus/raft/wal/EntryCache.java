@@ -100,6 +100,6 @@ final class EntryCache {
     }
 
     private static long sizeOf(Entry entry) {
-        return OVERHEAD + entry.data().length;
+        return (long) OVERHEAD + entry.data().length;
     }
 }

@@ -118,7 +118,7 @@ final class Recovery {
             SegmentInput in = new SegmentInput(file, WINDOW_BYTES);
             OpenSegment open = open(segment, in, chain);
             SegmentScanner scanner = replay.takeIn(open, in);
-            mend(segment.path(), file, in, scanner.end(), TailJudge.endOfTorn(in, open.salt(), scanner));
+            mend(segment.path(), file, scanner.end(), TailJudge.endOfTorn(in, open.salt(), scanner));
             writeAgain(file, in, replay.epochBegin(), scanner.end());
             file.sync();
             segments.add(open);
@@ -140,7 +140,7 @@ final class Recovery {
         return new OpenSegment(segment, header, in.size());
     }
 
-    private void mend(Path path, DiskFile file, SegmentInput in, long end, long tornEnd) throws IOException {
+    private void mend(Path path, DiskFile file, long end, long tornEnd) throws IOException {
         if (tornEnd == end) {
             return;
         }

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /** Reads a segment through a sliding buffer. Not thread-safe. */
+@SuppressWarnings("ByteBufferBackingArray") // The window comes from ByteBuffer.allocate, so its offset is 0.
 final class SegmentInput {
     private static final byte[] ZEROS = new byte[8192];
 

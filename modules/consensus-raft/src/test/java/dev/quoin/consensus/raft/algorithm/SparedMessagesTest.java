@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.algorithm;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.consensus.raft.algorithm.message.Append;
@@ -44,7 +45,7 @@ class SparedMessagesTest {
                 .filteredOn(append -> append.to() == 2 && append.commit() == 2)
                 .isNotEmpty()
                 .allMatch(Append::quiet);
-        leader.node.propose("a".getBytes());
+        leader.node.propose("a".getBytes(UTF_8));
         assertThat(leader.sent(Append.class)).isNotEmpty().noneMatch(Append::quiet);
     }
 
@@ -53,8 +54,8 @@ class SparedMessagesTest {
         Peer leader = busyLeader();
         // An acknowledgement moves the commit index, and there are proposals as well.
         leader.node.step(AppendResponse.accepted(3, 1, 2, 3));
-        leader.node.propose("b".getBytes());
-        leader.node.propose("c".getBytes());
+        leader.node.propose("b".getBytes(UTF_8));
+        leader.node.propose("c".getBytes(UTF_8));
         leader.work();
         assertThat(leader.sent(Append.class)).hasSize(2).allSatisfy(append -> {
             assertThat(append.entries()).hasSize(2);
@@ -69,7 +70,7 @@ class SparedMessagesTest {
         leader.receive(AppendResponse.accepted(3, 1, 2, 3));
         assertThat(leader.takeSent()).isEmpty();
         assertThat(leader.node.keepsCommit()).isTrue();
-        leader.node.propose("b".getBytes());
+        leader.node.propose("b".getBytes(UTF_8));
         leader.work();
         assertThat(leader.sent(Append.class)).hasSize(2).allMatch(append -> append.commit() == 3);
         assertThat(leader.node.keepsCommit()).isFalse();
@@ -78,7 +79,7 @@ class SparedMessagesTest {
     @Test
     void sendsCommitImmediatelyToProposingFollower() {
         Peer leader = busyLeader();
-        leader.receive(new Propose(3, 1, List.of(Entry.proposal("b".getBytes()))));
+        leader.receive(new Propose(3, 1, List.of(Entry.proposal("b".getBytes(UTF_8)))));
         leader.takeSent();
         leader.receive(AppendResponse.accepted(2, 1, 2, 3));
         assertThat(leader.takeSent()).isEmpty();
@@ -102,7 +103,7 @@ class SparedMessagesTest {
     private static Peer busyLeader() {
         Peer leader = leader();
         leader.receive(AppendResponse.accepted(3, 1, 2, 2));
-        leader.node.propose("a".getBytes());
+        leader.node.propose("a".getBytes(UTF_8));
         leader.work();
         leader.takeSent();
         return leader;
@@ -112,7 +113,7 @@ class SparedMessagesTest {
     void formerLeaderDropsDeferredUpdates() {
         Peer leader = leader();
         leader.takeSent();
-        leader.node.propose("a".getBytes());
+        leader.node.propose("a".getBytes(UTF_8));
         leader.node.step(new Heartbeat(3, 1, 9, 0, 0));
         leader.work();
         assertThat(leader.sent(Append.class)).isEmpty();
@@ -121,7 +122,7 @@ class SparedMessagesTest {
     @Test
     void appendResentAfterLossRequiresResponse() {
         Peer leader = leader();
-        leader.node.propose("a".getBytes());
+        leader.node.propose("a".getBytes(UTF_8));
         leader.work();
         leader.takeSent();
         leader.receive(new HeartbeatResponse(2, 1, 2, 0));

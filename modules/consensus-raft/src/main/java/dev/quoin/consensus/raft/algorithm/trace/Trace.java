@@ -44,6 +44,7 @@ public final class Trace {
         }
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // The module does not depend on Error Prone's annotations.
     private static String format(String format, @Nullable Object... values) {
         return String.format(Locale.ROOT, format, values);
     }

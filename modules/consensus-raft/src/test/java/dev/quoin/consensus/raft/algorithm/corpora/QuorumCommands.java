@@ -70,7 +70,7 @@ final class QuorumCommands {
             default -> Ballot.MISSING;
         };
         var result = joint ? config.voteResult(ballots) : config.incoming().voteResult(ballots);
-        var swapped = new JointConfig(config.outgoing(), config.incoming()).voteResult(ballots);
+        var swapped = swap(config).voteResult(ballots);
         return swapped == result ? result + "\n" : swapped + " <-- via symmetry\n" + result + "\n";
     }
 
@@ -79,7 +79,7 @@ final class QuorumCommands {
         StringBuilder text = new StringBuilder(QuorumChart.draw(
                 config.incoming().voters().union(config.outgoing().voters()), acks));
         long result = joint ? config.committedIndex(acks) : config.incoming().committedIndex(acks);
-        JointConfig swapped = new JointConfig(config.outgoing(), config.incoming());
+        JointConfig swapped = swap(config);
         difference(text, result, swapped.committedIndex(acks), "via symmetry");
         if (!joint) {
             alternatives(text, config.incoming(), acks, result);
@@ -99,6 +99,11 @@ final class QuorumCommands {
                 difference(text, result, config.committedIndex(overlay(acks, id, 0)), "overlaying " + id + "->0");
             }
         }
+    }
+
+    @SuppressWarnings("ArgumentSelectionDefectChecker") // The two majorities are swapped on purpose.
+    private static JointConfig swap(JointConfig config) {
+        return new JointConfig(config.outgoing(), config.incoming());
     }
 
     private static AckedIndexer overlay(AckedIndexer acks, long id, long index) {

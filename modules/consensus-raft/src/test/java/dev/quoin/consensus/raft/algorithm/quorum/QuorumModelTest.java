@@ -113,7 +113,7 @@ class QuorumModelTest {
             List<Long> model = new ArrayList<>();
             IdSet set = IdSet.EMPTY;
             for (int i = 0; i < 20; i++) {
-                long id = random.nextInt(10) - 5;
+                long id = random.nextInt(10) - 5L;
                 boolean add = random.nextBoolean();
                 set = add ? set.with(id) : set.without(id);
                 model.remove(id);

@@ -34,7 +34,7 @@ public final class Group {
     public static Group of(int voters, Consumer<RaftConfigBuilder> settings) {
         long[] ids = new long[voters];
         for (int i = 0; i < voters; i++) {
-            ids[i] = i + 1;
+            ids[i] = i + 1L;
         }
         return of(ConfState.ofVoters(ids), settings);
     }

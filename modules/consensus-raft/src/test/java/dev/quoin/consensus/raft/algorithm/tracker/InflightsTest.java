@@ -17,7 +17,7 @@ class InflightsTest {
         Random random = new Random(1);
         for (int round = 0; round < 2_000; round++) {
             int maxMessages = 1 + random.nextInt(20);
-            long maxBytes = 1 + random.nextInt(500);
+            long maxBytes = 1L + random.nextInt(500);
             Inflights ring = new Inflights(maxMessages, maxBytes);
             Deque<Sent> model = new ArrayDeque<>();
             long index = 0;
