@@ -277,7 +277,7 @@ final class Dispatcher {
             return;
         }
         // A request forwarded for another member must not carry this member's term as a confirmation of the leader.
-        long followed = raft.config.sparesMessages() && sender(request) == raft.id ? raft.term : 0;
+        long followed = raft.config.reduceMessages() && sender(request) == raft.id ? raft.term : 0;
         raft.outbox.send(new ReadIndex(sender(request), raft.lead, request.requestId(), followed));
     }
 

@@ -35,9 +35,9 @@ final class LeaderReplication {
     private final Reads reads;
     private final Conflicts conflicts;
     private long uncommittedBytes;
-    private boolean owesNews;
-    private boolean owesCommit;
-    private boolean hurried;
+    private boolean updatePending;
+    private boolean commitDeferred;
+    private boolean commitFlushRequested;
 
     LeaderReplication(RaftState raft) {
         this.raft = raft;
@@ -263,8 +263,8 @@ final class LeaderReplication {
 
     /** Sends an append to every unpaused follower, even if it carries only the commit index. */
     void broadcastAppend() {
-        if (raft.config.sparesMessages()) {
-            owesNews = true;
+        if (raft.config.reduceMessages()) {
+            updatePending = true;
         } else {
             broadcast(true);
         }
@@ -272,8 +272,8 @@ final class LeaderReplication {
 
     /** Sends a new commit index and any missing entries to every unpaused follower. */
     private void broadcastCommit() {
-        if (raft.config.sparesMessages()) {
-            owesNews = true;
+        if (raft.config.reduceMessages()) {
+            updatePending = true;
             return;
         }
         ProgressMap progress = raft.tracker.progress();
@@ -285,25 +285,25 @@ final class LeaderReplication {
     }
 
     /** Returns true when {@link #endRound} has something to send. */
-    boolean owesNews() {
-        return owesNews;
+    boolean updatePending() {
+        return updatePending;
     }
 
     /** Returns true while the commit index is withheld from a follower on which no request waits for it. */
-    boolean owesCommit() {
-        return owesCommit;
+    boolean commitDeferred() {
+        return commitDeferred;
     }
 
     /** Makes the next {@link #endRound} send the commit index to all followers. */
-    void hurryCommit() {
-        owesNews |= owesCommit;
-        hurried = owesCommit;
+    void flushCommit() {
+        updatePending |= commitDeferred;
+        commitFlushRequested = commitDeferred;
     }
 
     /** Records that a request on a follower waits for an index to be committed. */
     void await(Progress follower, long index) {
         follower.awaits(index);
-        owesNews |= owesCommit;
+        updatePending |= commitDeferred;
     }
 
     /**
@@ -311,13 +311,13 @@ final class LeaderReplication {
      * request on that follower needs it.
      */
     void endRound() {
-        if (!owesNews) {
+        if (!updatePending) {
             return;
         }
-        boolean all = hurried;
-        owesNews = false;
-        owesCommit = false;
-        hurried = false;
+        boolean all = commitFlushRequested;
+        updatePending = false;
+        commitDeferred = false;
+        commitFlushRequested = false;
         ProgressMap progress = raft.tracker.progress();
         for (int i = 0; raft.isLeader() && i < progress.size(); i++) {
             if (progress.idAt(i) != raft.id) {
@@ -326,13 +326,13 @@ final class LeaderReplication {
         }
     }
 
-    private void sendUpdate(long to, Progress follower, boolean evenCommitAlone) {
+    private void sendUpdate(long to, Progress follower, boolean includeCommitOnly) {
         boolean complete = follower.state() == ProgressState.REPLICATE && follower.wasSent(raft.log.lastIndex());
-        if (complete && follower.wasTold(raft.log.committed())) {
+        if (complete && follower.wasCommitSent(raft.log.committed())) {
             return;
         }
-        if (complete && !evenCommitAlone && !follower.isAwaited(raft.log.committed())) {
-            owesCommit = true;
+        if (complete && !includeCommitOnly && !follower.isAwaited(raft.log.committed())) {
+            commitDeferred = true;
             return;
         }
         sendCommit(to, follower);
@@ -341,8 +341,8 @@ final class LeaderReplication {
 
     /** Sends the commit index to one follower that lacks it, or defers that to {@link #endRound}. */
     private void bumpCommit(long to, Progress follower) {
-        if (raft.config.sparesMessages()) {
-            owesNews = true;
+        if (raft.config.reduceMessages()) {
+            updatePending = true;
         } else {
             sendCommit(to, follower);
         }
@@ -350,7 +350,7 @@ final class LeaderReplication {
 
     private void sendCommit(long to, Progress follower) {
         // If the window is full or the follower is being probed, the leader needs a response to resume replication.
-        boolean quiet = raft.config.sparesMessages()
+        boolean quiet = raft.config.reduceMessages()
                 && follower.state() == ProgressState.REPLICATE
                 && !follower.inflights().full();
         send(to, follower, true, quiet);

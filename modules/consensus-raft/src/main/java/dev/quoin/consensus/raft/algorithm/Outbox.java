@@ -19,22 +19,22 @@ import java.util.List;
  */
 final class Outbox {
     private final long ownId;
-    private final boolean asksEarly;
+    private final boolean earlyVoteRequests;
     private List<PeerMessage> now = new ArrayList<>();
     private List<Message> afterAppend = new ArrayList<>();
 
     /**
      * Creates an empty outbox.
      *
-     * @param asksEarly whether to send vote requests before the term is durable, which is unsafe
+     * @param earlyVoteRequests whether to send vote requests before the term is durable, which is unsafe
      */
-    Outbox(long ownId, boolean asksEarly) {
+    Outbox(long ownId, boolean earlyVoteRequests) {
         this.ownId = ownId;
-        this.asksEarly = asksEarly;
+        this.earlyVoteRequests = earlyVoteRequests;
     }
 
     void send(PeerMessage message) {
-        if (message instanceof AppendResponse || message instanceof VoteResponse || beginsTerm(message)) {
+        if (message instanceof AppendResponse || message instanceof VoteResponse || startsTerm(message)) {
             afterAppend.add(message);
             return;
         }
@@ -47,8 +47,8 @@ final class Outbox {
     /**
      * Returns true for a vote request that must wait until the new term is durable. A pre-vote has no state to persist.
      */
-    private boolean beginsTerm(PeerMessage message) {
-        return message instanceof VoteRequest request && !request.preVote() && !asksEarly;
+    private boolean startsTerm(PeerMessage message) {
+        return message instanceof VoteRequest request && !request.preVote() && !earlyVoteRequests;
     }
 
     boolean isEmpty() {

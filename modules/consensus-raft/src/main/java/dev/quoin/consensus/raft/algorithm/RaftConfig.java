@@ -34,7 +34,7 @@ import java.util.function.IntUnaryOperator;
  * @param unsafeEarlyVoteRequests whether a candidate requests votes before its term is durable, as etcd's Raft does
  *     with asynchronous storage writes. It can then lead the same term again after a crash, so use this only to compare
  *     the two
- * @param sparesMessages whether to reduce traffic: followers do not acknowledge commit-only appends, a follower's read
+ * @param reduceMessages whether to reduce traffic: followers do not acknowledge commit-only appends, a follower's read
  *     request confirms the leader, and the leader batches each round's updates per follower; disabled only to compare
  *     messages with etcd's Raft
  * @param randomInt returns a random number from 0 (inclusive) to its argument (exclusive); randomizes election timeouts
@@ -59,7 +59,7 @@ public record RaftConfig(
         boolean disableConfChangeValidation,
         boolean stepDownOnRemoval,
         boolean unsafeEarlyVoteRequests,
-        boolean sparesMessages,
+        boolean reduceMessages,
         IntUnaryOperator randomInt,
         Tracer tracer) {
     /** The value that disables a limit. */

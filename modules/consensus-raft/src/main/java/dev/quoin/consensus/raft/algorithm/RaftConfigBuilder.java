@@ -26,7 +26,7 @@ public final class RaftConfigBuilder {
     private boolean disableConfChangeValidation;
     private boolean stepDownOnRemoval;
     private boolean unsafeEarlyVoteRequests;
-    private boolean sparesMessages;
+    private boolean reduceMessages;
     private @Nullable IntUnaryOperator randomInt;
     private Tracer tracer = Tracer.NONE;
 
@@ -135,8 +135,8 @@ public final class RaftConfigBuilder {
     }
 
     /** Sets whether to omit redundant messages that etcd's Raft sends; off by default. */
-    public RaftConfigBuilder sparesMessages(boolean on) {
-        sparesMessages = on;
+    public RaftConfigBuilder reduceMessages(boolean on) {
+        reduceMessages = on;
         return this;
     }
 
@@ -181,7 +181,7 @@ public final class RaftConfigBuilder {
                 disableConfChangeValidation,
                 stepDownOnRemoval,
                 unsafeEarlyVoteRequests,
-                sparesMessages,
+                reduceMessages,
                 random,
                 tracer);
     }

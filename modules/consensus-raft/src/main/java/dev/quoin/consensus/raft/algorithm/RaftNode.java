@@ -42,7 +42,7 @@ public final class RaftNode {
         memberships.restore(members);
         raft.restore(stored, config.applied());
         elections.becomeFollower(raft.term, RaftState.NONE);
-        readyAssembly.assumeHandedOut();
+        readyAssembly.markStateDelivered();
         traceStartup();
     }
 
@@ -189,7 +189,7 @@ public final class RaftNode {
 
     /** Returns true if {@link #ready} has work to return. This check is cheap. */
     public boolean hasReady() {
-        return replication.owesNews() || readyAssembly.hasReady();
+        return replication.updatePending() || readyAssembly.hasReady();
     }
 
     /** Returns the pending work. Each item is returned only once. */
@@ -205,15 +205,15 @@ public final class RaftNode {
 
     /**
      * Returns true while this leader has not sent its commit index to some follower. It is sent with the next entries,
-     * with the next heartbeat, or after {@link #tellCommit}.
+     * with the next heartbeat, or after {@link #flushCommit}.
      */
-    public boolean keepsCommit() {
-        return replication.owesCommit();
+    public boolean hasDeferredCommit() {
+        return replication.commitDeferred();
     }
 
     /** Makes the next {@link Ready} send the commit index to every follower. */
-    public void tellCommit() {
-        replication.hurryCommit();
+    public void flushCommit() {
+        replication.flushCommit();
     }
 
     /** Returns the target of the current leadership transfer, or 0. */
@@ -233,13 +233,13 @@ public final class RaftNode {
     }
 
     /** Returns this leader's lowest match index over all members. */
-    public long leastMatch() {
+    public long minMatch() {
         ProgressMap progress = raft.tracker.progress();
-        long least = Long.MAX_VALUE;
+        long min = Long.MAX_VALUE;
         for (int i = 0; i < progress.size(); i++) {
-            least = Math.min(least, progress.at(i).match());
+            min = Math.min(min, progress.at(i).match());
         }
-        return least;
+        return min;
     }
 
     /** Returns this member's ID. */

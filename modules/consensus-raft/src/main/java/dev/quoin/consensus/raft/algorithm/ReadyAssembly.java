@@ -27,8 +27,8 @@ final class ReadyAssembly {
      */
     private final boolean applyUnstable;
 
-    private SoftState handedSoft = new SoftState(RaftState.NONE, Role.FOLLOWER);
-    private HardState handedHard = HardState.EMPTY;
+    private SoftState deliveredSoft = new SoftState(RaftState.NONE, Role.FOLLOWER);
+    private HardState deliveredHard = HardState.EMPTY;
     private List<Message> stepsOnAdvance = List.of();
 
     ReadyAssembly(RaftState raft) {
@@ -40,14 +40,14 @@ final class ReadyAssembly {
     }
 
     /** Marks the current soft and hard state as known to the caller. */
-    void assumeHandedOut() {
-        handedSoft = raft.softState();
-        handedHard = raft.hardState();
+    void markStateDelivered() {
+        deliveredSoft = raft.softState();
+        deliveredHard = raft.hardState();
     }
 
     /** Makes the next {@link Ready} include the hard state. */
     void assumeNothingStored() {
-        handedHard = HardState.EMPTY;
+        deliveredHard = HardState.EMPTY;
     }
 
     boolean hasReady() {
@@ -67,7 +67,7 @@ final class ReadyAssembly {
         List<Entry> entries = log.nextEntries();
         Snapshot snapshot = log.nextSnapshot();
         List<Entry> committed = applying.next(applyUnstable);
-        boolean mustSync = !entries.isEmpty() || raft.term != handedHard.term() || raft.vote != handedHard.vote();
+        boolean mustSync = !entries.isEmpty() || raft.term != deliveredHard.term() || raft.vote != deliveredHard.vote();
         HardState hard = takeHard();
         List<PeerMessage> messages = raft.outbox.takeNow();
         List<Message> afterAppend = raft.outbox.takeAfterAppend();
@@ -136,29 +136,29 @@ final class ReadyAssembly {
     }
 
     private boolean softChanged() {
-        return raft.lead != handedSoft.lead() || raft.role != handedSoft.role();
+        return raft.lead != deliveredSoft.lead() || raft.role != deliveredSoft.role();
     }
 
     private boolean hardChanged() {
-        return raft.term != handedHard.term()
-                || raft.vote != handedHard.vote()
-                || log.committed() != handedHard.commit();
+        return raft.term != deliveredHard.term()
+                || raft.vote != deliveredHard.vote()
+                || log.committed() != deliveredHard.commit();
     }
 
     private @Nullable SoftState takeSoft() {
         if (!softChanged()) {
             return null;
         }
-        handedSoft = raft.softState();
-        return handedSoft;
+        deliveredSoft = raft.softState();
+        return deliveredSoft;
     }
 
     private @Nullable HardState takeHard() {
         if (!hardChanged()) {
             return null;
         }
-        handedHard = raft.hardState();
-        return handedHard;
+        deliveredHard = raft.hardState();
+        return deliveredHard;
     }
 
     private List<ReadState> takeReads() {

@@ -67,13 +67,13 @@ public final class EtcdCodec {
             case InstallSnapshot m -> out.optionalBytesField(EtcdFields.SNAPSHOT, SnapshotFields.encode(m.snapshot(), announcement));
             case Heartbeat m -> {
                 out.optionalVarintField(EtcdFields.COMMIT, m.commit());
-                out.optionalBytesField(EtcdFields.CONTEXT, EtcdFields.eightOrNone(m.readContext()));
+                out.optionalBytesField(EtcdFields.CONTEXT, EtcdFields.toEightBytesOrEmpty(m.readContext()));
             }
-            case HeartbeatResponse m -> out.optionalBytesField(EtcdFields.CONTEXT, EtcdFields.eightOrNone(m.readContext()));
-            case ReadIndex m -> entry(out, Entry.proposal(EtcdFields.eight(m.requestId())));
+            case HeartbeatResponse m -> out.optionalBytesField(EtcdFields.CONTEXT, EtcdFields.toEightBytesOrEmpty(m.readContext()));
+            case ReadIndex m -> entry(out, Entry.proposal(EtcdFields.toEightBytes(m.requestId())));
             case ReadIndexResponse m -> {
                 out.optionalVarintField(EtcdFields.INDEX, m.index());
-                entry(out, Entry.proposal(EtcdFields.eight(m.requestId())));
+                entry(out, Entry.proposal(EtcdFields.toEightBytes(m.requestId())));
             }
             case TransferLeader m -> {}
             case TimeoutNow m -> {}

@@ -44,7 +44,7 @@ final class EtcdFields {
 
     EtcdFields(byte[] message) {
         long[] numbers = new long[CONTEXT + 1];
-        byte[] said = Entry.NO_DATA;
+        byte[] contextBytes = Entry.NO_DATA;
         Snapshot found = Snapshot.EMPTY;
         WireReader in = new WireReader(
                 message, 0, message.length, problem -> new IllegalArgumentException("damaged etcd message: " + problem));
@@ -52,7 +52,7 @@ final class EtcdFields {
             switch (in.field()) {
                 case ENTRIES -> entries.add(entry(in.fieldMessage()));
                 case SNAPSHOT -> found = SnapshotFields.decode(in.fieldMessage());
-                case CONTEXT -> said = in.fieldBytes();
+                case CONTEXT -> contextBytes = in.fieldBytes();
                 default -> {
                     if (in.field() < numbers.length) {
                         numbers[in.field()] = in.fieldValue();
@@ -69,7 +69,7 @@ final class EtcdFields {
         commit = numbers[COMMIT];
         reject = numbers[REJECT] != 0;
         rejectHint = numbers[REJECT_HINT];
-        context = said;
+        context = contextBytes;
         snapshot = found;
     }
 
@@ -100,12 +100,12 @@ final class EtcdFields {
     }
 
     /** Encodes a number as 8 bytes. */
-    static byte[] eight(long number) {
+    static byte[] toEightBytes(long number) {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 
-    static byte[] eightOrNone(long number) {
-        return number == 0 ? Entry.NO_DATA : eight(number);
+    static byte[] toEightBytesOrEmpty(long number) {
+        return number == 0 ? Entry.NO_DATA : toEightBytes(number);
     }
 
     /** Returns the read round number, which is only echoed, or 0 if there is none. */

@@ -30,7 +30,7 @@ public final class PeerCodec {
     /** The first byte of every message. */
     public static final int VERSION = 1;
 
-    private static final int LEAST_ENTRY_BYTES = 4;
+    private static final int MIN_ENTRY_BYTES = 4;
 
     private PeerCodec() {}
 
@@ -189,7 +189,7 @@ public final class PeerCodec {
     }
 
     private static List<Entry> entries(WireReader in) {
-        int count = in.count(LEAST_ENTRY_BYTES);
+        int count = in.count(MIN_ENTRY_BYTES);
         List<Entry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             entries.add(new Entry(in.varint(), in.varint(), EntryType.ofCode(in.octet()), in.data()));

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  */
 final class ElectionLog {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLog.class);
-    private static final String SILENCE = "the leader was not heard of for an election timeout";
-    private static final String HANDED_OVER = "the leader handed over";
+    private static final String LEADER_TIMEOUT = "the leader was not heard of for an election timeout";
+    private static final String TRANSFERRED = "the leader handed over";
     private static final int MILLIS = 1000;
 
     private final Host host;
@@ -33,12 +33,12 @@ final class ElectionLog {
      * @param otherwise the reason to report if no leader was known
      */
     void watch(RaftNode node, String otherwise, Runnable step) {
-        watch(node, otherwise, SILENCE, step);
+        watch(node, otherwise, LEADER_TIMEOUT, step);
     }
 
     /** Runs the step for a leadership transfer to this member. */
-    void watchHandingOver(RaftNode node, Runnable step) {
-        watch(node, HANDED_OVER, HANDED_OVER, step);
+    void watchTransfer(RaftNode node, Runnable step) {
+        watch(node, TRANSFERRED, TRANSFERRED, step);
     }
 
     private void watch(RaftNode node, String withoutLeader, String withLeader, Runnable step) {

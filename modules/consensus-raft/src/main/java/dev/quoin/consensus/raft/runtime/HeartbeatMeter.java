@@ -16,7 +16,7 @@ final class HeartbeatMeter {
     private final long interval;
     private final Meters.Counter failures;
     private long last;
-    private long told;
+    private long lastWarning;
 
     /**
      * Creates a meter.
@@ -31,7 +31,7 @@ final class HeartbeatMeter {
                         "etcd_server_heartbeat_send_failures_total",
                         "The total number of leader heartbeat send failures (likely overloaded from slow disk).");
         this.last = clock.nanoTime();
-        this.told = last - QUIET_NANOS;
+        this.lastWarning = last - QUIET_NANOS;
     }
 
     /** Records that a heartbeat is due now. */
@@ -43,8 +43,8 @@ final class HeartbeatMeter {
             return;
         }
         failures.increment();
-        if (now - told > QUIET_NANOS) {
-            told = now;
+        if (now - lastWarning > QUIET_NANOS) {
+            lastWarning = now;
             LOG.atWarn()
                     .addKeyValue("heartbeat-interval", interval / 1_000_000 + "ms")
                     .addKeyValue("exceeded-duration", late / 1_000_000 + "ms")

@@ -40,7 +40,7 @@ final class PeerLinks implements PeerHandler {
     private final SnapshotInbox snapshots;
     private final LongFunction<UnaryOperator<Entry>> entriesForEtcd;
     private final AtomicLong numbers;
-    private final Set<Long> complainedOf = ConcurrentHashMap.newKeySet();
+    private final Set<Long> warnedPeers = ConcurrentHashMap.newKeySet();
 
     /** Receives snapshots. Called by any thread. */
     interface SnapshotInbox {
@@ -112,15 +112,15 @@ final class PeerLinks implements PeerHandler {
         try {
             numbered = decode(language, bytes);
         } catch (IllegalArgumentException e) {
-            complain(from, String.valueOf(e.getMessage()));
+            warnOnce(from, String.valueOf(e.getMessage()));
             return;
         }
         PeerMessage message = numbered.message();
         if (message.to() != ownId || message instanceof InstallSnapshot) {
-            complain(from, "misaddressed or unexpected message of type " + message.type());
+            warnOnce(from, "misaddressed or unexpected message of type " + message.type());
             return;
         }
-        complainedOf.remove(from);
+        warnedPeers.remove(from);
         messages.accept(new Received(message, numbered.number(), bytes.remaining()));
     }
 
@@ -170,15 +170,15 @@ final class PeerLinks implements PeerHandler {
     }
 
     @Override
-    public void called(String method, byte[] request, Completion<byte[]> answer) {
-        answer.failed(new ClusterException(
+    public void called(String method, byte[] request, Completion<byte[]> response) {
+        response.failed(new ClusterException(
                 ClusterException.Reason.REJECTED, "the consensus engine does not serve this peer RPC: " + method));
     }
 
     /** Logs a warning, once per peer until that peer sends a valid message again. */
-    private void complain(long from, String what) {
-        if (complainedOf.add(from)) {
-            LOG.warn("ignoring messages from {}: {}", Long.toHexString(from), what);
+    private void warnOnce(long from, String problem) {
+        if (warnedPeers.add(from)) {
+            LOG.warn("ignoring messages from {}: {}", Long.toHexString(from), problem);
         }
     }
 }

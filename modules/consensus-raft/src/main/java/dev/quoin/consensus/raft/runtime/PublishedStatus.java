@@ -20,7 +20,7 @@ final class PublishedStatus {
 
     private final LogStore log;
     private final long maxApplyGap;
-    private ConfState shownConfig = ConfState.EMPTY;
+    private ConfState publishedConfig = ConfState.EMPTY;
     private Membership membership = Membership.empty();
     private long aloneTerm;
 
@@ -36,7 +36,7 @@ final class PublishedStatus {
     /** The index of the last applied membership change. Accessed only by the apply thread. */
     private long lastChange;
 
-    private boolean toldOverloaded;
+    private boolean reportedOverloaded;
     private volatile boolean overloaded;
     private volatile boolean overloadedForUrgent;
 
@@ -58,22 +58,22 @@ final class PublishedStatus {
     }
 
     ConsensusStatus status() {
-        ConsensusStatus told = status;
+        ConsensusStatus current = status;
         long latest = applied;
-        return latest <= told.appliedIndex()
-                ? told
+        return latest <= current.appliedIndex()
+                ? current
                 : new ConsensusStatus(
-                        told.term(),
-                        told.leaderId(),
-                        told.leader(),
-                        told.learner(),
-                        Math.max(told.commitIndex(), latest),
+                        current.term(),
+                        current.leaderId(),
+                        current.leader(),
+                        current.learner(),
+                        Math.max(current.commitIndex(), latest),
                         latest,
-                        told.firstIndex(),
-                        Math.max(told.lastIndex(), latest),
-                        told.logBytes(),
-                        told.membership(),
-                        told.matchIndex());
+                        current.firstIndex(),
+                        Math.max(current.lastIndex(), latest),
+                        current.logBytes(),
+                        current.membership(),
+                        current.matchIndex());
     }
 
     /**
@@ -101,8 +101,8 @@ final class PublishedStatus {
     }
 
     /** Returns true if this member is the leader and has no followers or learners. Called by the raft thread. */
-    boolean leadsNobody() {
-        return alone && shownConfig.learners().isEmpty();
+    boolean leadsWithoutFollowers() {
+        return alone && publishedConfig.learners().isEmpty();
     }
 
     /** Returns true if applying more entries would end an overload or let reads skip the read index round. */
@@ -140,8 +140,8 @@ final class PublishedStatus {
         boolean leads = node.role() == Role.LEADER;
         boolean wasAlone = alone && aloneTerm == node.term();
         ConfState config = node.config();
-        if (!config.equals(shownConfig)) {
-            shownConfig = config;
+        if (!config.equals(publishedConfig)) {
+            publishedConfig = config;
             membership = Memberships.toMembership(config);
         }
         alone = leads
@@ -174,9 +174,9 @@ final class PublishedStatus {
     }
 
     /** Logs a change of the overload state. Called on each tick, which limits the rate of log lines. */
-    void tellIfOverloaded() {
-        if (overloaded != toldOverloaded) {
-            toldOverloaded = overloaded;
+    void logOverloadChange() {
+        if (overloaded != reportedOverloaded) {
+            reportedOverloaded = overloaded;
             LOG.atWarn()
                     .addKeyValue("committed-index", status.commitIndex())
                     .addKeyValue("applied-index", status.appliedIndex())

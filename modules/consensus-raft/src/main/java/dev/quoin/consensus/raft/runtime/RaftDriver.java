@@ -55,21 +55,21 @@ final class RaftDriver {
     private final ElectionLog elections;
     private final StallMonitor stalls;
     private long applied;
-    private long handedOut;
+    private long deliveredIndex;
 
     /** The index of the last snapshot whose configuration the algorithm has adopted. */
     private long restoredIndex;
 
     private long writtenCommit;
-    private long toldTerm;
-    private long toldLeader;
+    private long reportedTerm;
+    private long reportedLeader;
     private @Nullable Snapshot arrived;
 
     /** The trackers of pending requests. */
-    record Waiting(Admission admission, ReadBarriers reads, PendingChanges changes, PendingTransfers transfers) {}
+    record Trackers(Admission admission, ReadBarriers reads, PendingChanges changes, PendingTransfers transfers) {}
 
     /** The components that report the member's status, metrics and log lines. */
-    record Telling(PublishedStatus published, WriteStages stages, ElectionLog elections, StallMonitor stalls) {}
+    record Reporters(PublishedStatus published, WriteStages stages, ElectionLog elections, StallMonitor stalls) {}
 
     RaftDriver(
             RaftNode node,
@@ -78,22 +78,22 @@ final class RaftDriver {
             StateMachine machine,
             PeerLinks links,
             OutgoingSnapshots snapshots,
-            Waiting waiting,
-            Telling telling) {
+            Trackers trackers,
+            Reporters reporters) {
         this.node = node;
         this.applied = applied;
         this.work = work;
         this.machine = machine;
         this.links = links;
         this.snapshots = snapshots;
-        this.admission = waiting.admission;
-        this.reads = waiting.reads;
-        this.changes = waiting.changes;
-        this.transfers = waiting.transfers;
-        this.published = telling.published;
-        this.stages = telling.stages;
-        this.elections = telling.elections;
-        this.stalls = telling.stalls;
+        this.admission = trackers.admission;
+        this.reads = trackers.reads;
+        this.changes = trackers.changes;
+        this.transfers = trackers.transfers;
+        this.published = reporters.published;
+        this.stages = reporters.stages;
+        this.elections = reporters.elections;
+        this.stalls = reporters.stalls;
         history.put(applied, node.config());
     }
 
@@ -115,7 +115,7 @@ final class RaftDriver {
 
     void tick() {
         long now = work.now();
-        stalls.tick(node, handedOut > applied);
+        stalls.tick(node, deliveredIndex > applied);
         admission.tick(stalls.isApplyDelayed(), now);
         if (stalls.shouldTransfer(node)) {
             // Entries in the log survive the transfer, and proposals that other members have forwarded do not.
@@ -127,7 +127,7 @@ final class RaftDriver {
         changes.tick(now);
         transfers.tick(now);
         snapshots.tick(now);
-        published.tellIfOverloaded();
+        published.logOverloadChange();
         if (node.committed() != writtenCommit) {
             writtenCommit = node.committed();
             work.writeCommit();
@@ -135,8 +135,8 @@ final class RaftDriver {
     }
 
     /** Returns true if there are no heartbeats to send, and no work whose progress the ticks must measure. */
-    boolean mayRest() {
-        return published.leadsNobody() && !work.isWriting() && handedOut <= applied;
+    boolean canTickSlowly() {
+        return published.leadsWithoutFollowers() && !work.isWriting() && deliveredIndex <= applied;
     }
 
     void propose(ProposalQueue.Proposal proposal) {
@@ -144,7 +144,7 @@ final class RaftDriver {
     }
 
     void read(Completion<Long> read) {
-        admission.readAsked(work.now());
+        admission.onRead(work.now());
         reads.add(read);
     }
 
@@ -171,7 +171,7 @@ final class RaftDriver {
             admission.add(received.number(), forwarded, work.now());
             return;
         }
-        if (SnapshotRequest.leastIndex(received.message()) > 0) {
+        if (SnapshotRequest.minIndex(received.message()) > 0) {
             snapshots.requested(received.message());
             return;
         }
@@ -180,12 +180,12 @@ final class RaftDriver {
             return;
         }
         if (received.message() instanceof ReadIndex) {
-            admission.readAsked(work.now());
+            admission.onRead(work.now());
         }
         if (!(received.message() instanceof TimeoutNow)) {
             node.step(received.message());
         } else if (!stalls.declinesLeadership()) {
-            elections.watchHandingOver(node, () -> node.step(received.message()));
+            elections.watchTransfer(node, () -> node.step(received.message()));
         }
     }
 
@@ -224,8 +224,8 @@ final class RaftDriver {
     }
 
     /** Handles the responses to requests that the log thread has made durable. */
-    void written(int pieces, List<Message> responses) {
-        work.written(pieces);
+    void written(int requests, List<Message> responses) {
+        work.written(requests);
         for (Message response : responses) {
             if (response instanceof StorageAppended appended && appended.snapshot() != null) {
                 Snapshot snapshot = appended.snapshot();
@@ -273,7 +273,7 @@ final class RaftDriver {
      * Compacts the log, unless an outgoing snapshot needs the entries or the configuration at that index is unknown.
      */
     void compact(long wanted) {
-        long upTo = Math.min(wanted, snapshots.mayCutTo());
+        long upTo = Math.min(wanted, snapshots.maxCompactionIndex());
         ConfState members = history.at(upTo);
         if (upTo <= applied && members != null) {
             work.compact(upTo, members);
@@ -283,15 +283,15 @@ final class RaftDriver {
 
     /** Processes all work that has accumulated since the last round. */
     void round() {
-        if (admission.anyWait()) {
-            if (toldLeader != 0 && toldLeader != node.lead()) {
+        if (admission.hasWaiting()) {
+            if (reportedLeader != 0 && reportedLeader != node.lead()) {
                 admission.leaderLost();
             }
             admission.admit(node, work.now());
         }
         reads.begin(node, work.now());
         while (node.hasReady()) {
-            handOn(node.ready());
+            dispatch(node.ready());
         }
         publish();
         reads.applied(applied);
@@ -305,24 +305,24 @@ final class RaftDriver {
     boolean waitsForReports() {
         boolean votes = node.role() != Role.FOLLOWER && work.isWriting();
         return votes
-                || admission.anyWait()
+                || admission.hasWaiting()
                 || node.lead() == 0
-                || node.committed() > Math.max(handedOut, applied)
+                || node.committed() > Math.max(deliveredIndex, applied)
                 || (applied < node.committed() && (reads.waitForEntries() || published.waitsForEntries()));
     }
 
     /** Returns the highest index that is applied locally and, on a leader, replicated to all members. */
     long settledIndex() {
-        return node.role() == Role.LEADER ? Math.min(applied, node.leastMatch()) : applied;
+        return node.role() == Role.LEADER ? Math.min(applied, node.minMatch()) : applied;
     }
 
     /** Returns true if the commit index is being withheld from a follower. */
-    boolean keepsCommit() {
-        return node.keepsCommit();
+    boolean hasDeferredCommit() {
+        return node.hasDeferredCommit();
     }
 
-    void tellCommit() {
-        node.tellCommit();
+    void flushCommit() {
+        node.flushCommit();
     }
 
     private void publish() {
@@ -337,8 +337,8 @@ final class RaftDriver {
         snapshots.closePrepared();
     }
 
-    private void handOn(Ready ready) {
-        if (ready.softState() != null || node.term() != toldTerm) {
+    private void dispatch(Ready ready) {
+        if (ready.softState() != null || node.term() != reportedTerm) {
             leadership();
         }
         for (PeerMessage message : ready.messages()) {
@@ -353,19 +353,19 @@ final class RaftDriver {
             work.append(ready.append()).forEach(this::deliver);
         }
         if (ready.apply() != null) {
-            handedOut = ready.apply().entries().getLast().index();
+            deliveredIndex = ready.apply().entries().getLast().index();
             work.apply(ready.apply());
             stages.committed(node.committed(), work.now());
         }
         changes.appended(ready.entries());
-        ready.readStates().forEach(reads::answered);
+        ready.readStates().forEach(reads::onResponse);
     }
 
-    private void deliver(Message answer) {
-        if (answer instanceof PeerMessage toPeer && answer.to() != node.id()) {
+    private void deliver(Message response) {
+        if (response instanceof PeerMessage toPeer && response.to() != node.id()) {
             send(toPeer);
         } else {
-            node.step(answer);
+            node.step(response);
         }
     }
 
@@ -379,15 +379,15 @@ final class RaftDriver {
 
     private void leadership() {
         published.roleChanged(node);
-        if (node.lead() == toldLeader && (node.term() == toldTerm || node.lead() == 0)) {
-            toldTerm = node.term();
+        if (node.lead() == reportedLeader && (node.term() == reportedTerm || node.lead() == 0)) {
+            reportedTerm = node.term();
             return;
         }
-        toldTerm = node.term();
-        toldLeader = node.lead();
+        reportedTerm = node.term();
+        reportedLeader = node.lead();
         stages.leaderChanged();
-        machine.leaderChanged(toldTerm, toldLeader);
-        transfers.leaderIs(toldLeader);
+        machine.leaderChanged(reportedTerm, reportedLeader);
+        transfers.leaderIs(reportedLeader);
         reads.leaderChanged(node, work.now());
     }
 

@@ -44,7 +44,7 @@ final class RaftMember implements ConsensusNode {
                     new SnapshotSpool(context.host(), context.directory(), LogStore.ownerOf(context.identity()));
             long applied = context.stateMachine().appliedIndex();
             SnapshotStage.alignLog(spool, log, applied);
-            checkFits(context, log, spool, applied);
+            checkLogCoversStore(context, log, spool, applied);
             spool.clean(log.firstIndex() - 1);
             MemberChange alone = context.bootstrap().alone();
             if (alone != null && !log.isEmpty()) {
@@ -61,7 +61,7 @@ final class RaftMember implements ConsensusNode {
     }
 
     /** Checks that the log covers the state machine's applied index, or that a snapshot file fills the gap. */
-    private static void checkFits(ConsensusContext context, LogStore log, SnapshotSpool spool, long applied) {
+    private static void checkLogCoversStore(ConsensusContext context, LogStore log, SnapshotSpool spool, long applied) {
         if (applied > log.lastIndex()) {
             throw new ClusterException(
                     Reason.CORRUPT,
@@ -154,11 +154,11 @@ final class RaftMember implements ConsensusNode {
     public void compact(long upTo) {
         RaftThreads running = running();
         // Entries retained for followers must not fill this member's volume.
-        long most = Math.min(options.logBytes(), log.room());
-        boolean tooBig = log.bytes() > most;
-        long cut = upTo - (tooBig ? keptWhenTooBig(most) : options.catchUpEntries());
-        long least = tooBig ? 1 : options.snapshotCount();
-        if (running != null && cut - log.firstIndex() >= least) {
+        long maxBytes = Math.min(options.logBytes(), log.freeBytes());
+        boolean tooBig = log.bytes() > maxBytes;
+        long cut = upTo - (tooBig ? entriesToRetain(maxBytes) : options.catchUpEntries());
+        long minEntries = tooBig ? 1 : options.snapshotCount();
+        if (running != null && cut - log.firstIndex() >= minEntries) {
             // If this request is refused, the next compaction, which is due soon, covers it.
             running.request(driver -> driver.compact(cut), () -> {});
         }
@@ -166,7 +166,7 @@ final class RaftMember implements ConsensusNode {
 
     @Override
     public long room() {
-        return Math.max(0, log.room() - options.log().keptFree());
+        return Math.max(0, log.freeBytes() - options.log().keptFree());
     }
 
     @Override
@@ -175,9 +175,9 @@ final class RaftMember implements ConsensusNode {
     }
 
     /** Returns the number of entries that fill half of the size limit, at the current average entry size. */
-    private long keptWhenTooBig(long most) {
+    private long entriesToRetain(long maxBytes) {
         long entries = log.lastIndex() - log.firstIndex() + 1;
-        double share = most / 2.0 / log.bytes();
+        double share = maxBytes / 2.0 / log.bytes();
         return Math.min(options.catchUpEntries(), (long) (entries * share));
     }
 

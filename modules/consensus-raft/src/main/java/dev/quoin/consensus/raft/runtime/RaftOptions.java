@@ -37,7 +37,7 @@ record RaftOptions(
         int writeWindowBytes,
         LogOptions log) {
     private static final long MAX_ELECTION_MILLIS = 50_000;
-    private static final long LEAST_HEARTBEATS_PER_ELECTION = 5;
+    private static final long MIN_HEARTBEATS_PER_ELECTION = 5;
 
     static ConfigSpec spec() {
         return ConfigSpec.builder()
@@ -167,7 +167,7 @@ record RaftOptions(
     }
 
     private static void checkTimes(long heartbeat, long election) {
-        if (election / LEAST_HEARTBEATS_PER_ELECTION < heartbeat) {
+        if (election / MIN_HEARTBEATS_PER_ELECTION < heartbeat) {
             throw new ConfigException("--election-timeout[" + election
                     + "ms] should be at least as 5 times as --heartbeat-interval[" + heartbeat + "ms]");
         }

@@ -90,15 +90,15 @@ final class RaftThreads {
     private final SnapshotSpool spool;
     private final SnapshotStage stage;
     private final SnapshotRecovery recovery;
-    private final Intake<ProposalQueue.Proposal> proposals;
-    private final Intake<Completion<Long>> reads;
-    private final Intake<PeerLinks.Received> messages;
-    private final Intake<PeerLinks.Received> forwarded;
-    private final Intake<Request> requests;
+    private final BoundedInbox<ProposalQueue.Proposal> proposals;
+    private final BoundedInbox<Completion<Long>> reads;
+    private final BoundedInbox<PeerLinks.Received> messages;
+    private final BoundedInbox<PeerLinks.Received> forwarded;
+    private final BoundedInbox<Request> requests;
     private @Nullable RaftDriver driver;
     private final HeartbeatMeter heartbeats;
-    private boolean rests;
-    private Agent.@Nullable Timer commitReminder;
+    private boolean ticksSlowly;
+    private Agent.@Nullable Timer commitFlushTimer;
     private volatile boolean started;
     private volatile boolean stopping;
 
@@ -106,7 +106,7 @@ final class RaftThreads {
     private volatile boolean reportsAwaited = true;
 
     /** An infrequent request to the raft thread. */
-    private record Request(Consumer<RaftDriver> what, Runnable onStopped) {}
+    private record Request(Consumer<RaftDriver> task, Runnable onStopped) {}
 
     /** Starts the threads, which are idle until {@link #start}. */
     RaftThreads(
@@ -137,22 +137,22 @@ final class RaftThreads {
                 .counter(
                         "quoin_forwarded_proposals_dropped_total",
                         "Proposals of other members that this member dropped because too many were waiting.");
-        forwarded = new Intake<>(
+        forwarded = new BoundedInbox<>(
                 MAX_FORWARDED_MESSAGES,
                 raft,
                 received -> withDriver(d -> d.receive(received), () -> dropForwarded(received)),
                 received -> {});
-        messages = new Intake<>(
+        messages = new BoundedInbox<>(
                 MAX_MESSAGES,
                 MAX_MESSAGES_BYTES,
                 PeerLinks.Received::bytes,
                 raft,
                 received -> withDriver(d -> d.receive(received), () -> {}),
                 received -> {});
-        requests = new Intake<>(
+        requests = new BoundedInbox<>(
                 MAX_REQUESTS,
                 raft,
-                request -> withDriver(request.what, request.onStopped),
+                request -> withDriver(request.task, request.onStopped),
                 request -> request.onStopped.run());
         links = new PeerLinks(
                 ownId,
@@ -179,12 +179,12 @@ final class RaftThreads {
                 work::openSnapshot,
                 (peer, delivered) -> toDriver(d -> d.snapshotSent(peer, delivered)),
                 SNAPSHOT_KEEP_NANOS);
-        proposals = new Intake<>(
+        proposals = new BoundedInbox<>(
                 options.maxProposals(),
                 raft,
                 proposal -> withDriver(d -> d.propose(proposal), () -> dropped(proposal)),
                 this::dropped);
-        reads = new Intake<>(
+        reads = new BoundedInbox<>(
                 MAX_READS, raft, read -> withDriver(d -> d.read(read), () -> stopped(read)), RaftThreads::stopped);
     }
 
@@ -259,21 +259,21 @@ final class RaftThreads {
         return reads.offer(done);
     }
 
-    boolean request(Consumer<RaftDriver> what, Runnable onStopped) {
-        return requests.offer(new Request(what, onStopped));
+    boolean request(Consumer<RaftDriver> task, Runnable onStopped) {
+        return requests.offer(new Request(task, onStopped));
     }
 
     /** Runs a task on the raft thread and wakes it. The task is never dropped while the member runs. */
-    void toDriver(Consumer<RaftDriver> what) {
-        report(what, true);
+    void toDriver(Consumer<RaftDriver> task) {
+        report(task, true);
     }
 
     /**
      * Queues a task for the raft thread. Its inbox is sized for all reports that can be in flight, so overflow is
      * fatal.
      */
-    private void report(Consumer<RaftDriver> what, boolean urgent) {
-        boolean taken = raft.offerLazily(() -> withDriver(what, () -> {}), () -> urgent || reportsAwaited);
+    private void report(Consumer<RaftDriver> task, boolean urgent) {
+        boolean taken = raft.offerLazily(() -> withDriver(task, () -> {}), () -> urgent || reportsAwaited);
         if (!taken && !stopping) {
             host.fatal(
                     "the inbox of the raft thread is full", new IllegalStateException("received more reports than requests were dispatched"));
@@ -327,7 +327,7 @@ final class RaftThreads {
                         new ReadBarriers(random.nextLong(), READ_RETRY_NANOS, requestNanos()),
                         new PendingChanges(random.nextLong(), requestNanos()),
                         new PendingTransfers(electionNanos())),
-                new RaftDriver.Telling(
+                new RaftDriver.Reporters(
                         published,
                         stages,
                         new ElectionLog(host),
@@ -365,17 +365,17 @@ final class RaftThreads {
                 .maxInflightMessages(MAX_INFLIGHT_MESSAGES)
                 .maxInflightBytes(MAX_INFLIGHT_BYTES)
                 .stepDownOnRemoval(true)
-                .sparesMessages(tuning.spareMessages())
+                .reduceMessages(tuning.spareMessages())
                 .randomInt(random::nextInt)
                 .tracer(new LogTracer())
                 .build();
     }
 
     private void tick() {
-        heartbeats.tick(!rests && published.status().leader());
+        heartbeats.tick(!ticksSlowly && published.status().leader());
         // Without heartbeats, ticks only expire timeouts, which last seconds.
-        rests = tuning.restAlone() && driver != null && driver.mayRest();
-        raft.schedule(rests ? electionNanos() : tickNanos(), this::tick);
+        ticksSlowly = tuning.slowTicksAlone() && driver != null && driver.canTickSlowly();
+        raft.schedule(ticksSlowly ? electionNanos() : tickNanos(), this::tick);
         withDriver(RaftDriver::tick, () -> {});
     }
 
@@ -390,12 +390,12 @@ final class RaftThreads {
         }
     }
 
-    private void written(int pieces, List<Message> responses) {
+    private void written(int count, List<Message> responses) {
         boolean installs = false;
         for (int i = 0; i < responses.size(); i++) {
             installs |= responses.get(i) instanceof StorageAppended appended && appended.snapshot() != null;
         }
-        report(d -> d.written(pieces, responses), installs);
+        report(d -> d.written(count, responses), installs);
     }
 
     private void applied(ApplyReport report) {
@@ -412,21 +412,21 @@ final class RaftThreads {
                 log.uncache(running.settledIndex());
             }
             reportsAwaited = !tuning.lazyReports() || running.waitsForReports();
-            remindOfCommit(running.keepsCommit());
+            scheduleCommitFlush(running.hasDeferredCommit());
         }
     }
 
     /** Schedules a delayed commit notification, or cancels it if entries have carried the commit index meanwhile. */
-    private void remindOfCommit(boolean needed) {
-        Agent.Timer pending = commitReminder;
+    private void scheduleCommitFlush(boolean needed) {
+        Agent.Timer pending = commitFlushTimer;
         if (needed && pending == null) {
-            commitReminder = raft.schedule(1000L * tuning.commitDelayMicros(), () -> {
-                commitReminder = null;
-                withDriver(RaftDriver::tellCommit, () -> {});
+            commitFlushTimer = raft.schedule(1000L * tuning.commitDelayMicros(), () -> {
+                commitFlushTimer = null;
+                withDriver(RaftDriver::flushCommit, () -> {});
             });
         } else if (!needed && pending != null) {
             pending.cancel();
-            commitReminder = null;
+            commitFlushTimer = null;
         }
     }
 
@@ -438,12 +438,12 @@ final class RaftThreads {
         applier.endBatch();
     }
 
-    private void withDriver(Consumer<RaftDriver> what, Runnable otherwise) {
+    private void withDriver(Consumer<RaftDriver> task, Runnable otherwise) {
         RaftDriver running = driver;
         if (running == null) {
             otherwise.run();
         } else {
-            what.accept(running);
+            task.accept(running);
         }
     }
 

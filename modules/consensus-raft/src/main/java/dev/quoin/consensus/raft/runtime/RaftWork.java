@@ -10,9 +10,9 @@ import dev.quoin.consensus.raft.algorithm.message.Snapshot;
 import dev.quoin.consensus.raft.algorithm.message.StorageAppend;
 import dev.quoin.consensus.raft.algorithm.message.StorageApply;
 import dev.quoin.consensus.raft.runtime.log.EntryLoader;
-import dev.quoin.consensus.raft.runtime.log.Handover;
 import dev.quoin.consensus.raft.runtime.log.LogQueue;
 import dev.quoin.consensus.raft.runtime.log.LogWriter;
+import dev.quoin.consensus.raft.runtime.log.OverflowQueue;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotSpool;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotStage;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 final class RaftWork {
     private final Host host;
     private final LogQueue toLog;
-    private final Handover toApply;
+    private final OverflowQueue toApply;
     private final EntryFeeder applier;
     private final StateMachine machine;
     private final SnapshotSpool spool;
@@ -54,7 +54,7 @@ final class RaftWork {
             Consumer<Consumer<RaftDriver>> toDriver) {
         this.host = host;
         this.toLog = new LogQueue(write, writer);
-        this.toApply = new Handover(apply);
+        this.toApply = new OverflowQueue(apply);
         this.loader = loader;
         this.applier = applier;
         this.machine = machine;
@@ -78,7 +78,9 @@ final class RaftWork {
         return toLog.add(append);
     }
 
-    /** A staged state does not survive a crash, so the log must not be truncated before the state machine has switched. */
+    /**
+     * A staged state does not survive a crash, so the log must not be truncated before the state machine has switched.
+     */
     private void commitStaged(Snapshot snapshot) {
         toLog.hold(true);
         toApply.add(() -> {
@@ -94,8 +96,8 @@ final class RaftWork {
     }
 
     /** Records that the log thread has completed this many requests. */
-    void written(int pieces) {
-        toLog.written(pieces);
+    void written(int requests) {
+        toLog.written(requests);
     }
 
     boolean isWriting() {

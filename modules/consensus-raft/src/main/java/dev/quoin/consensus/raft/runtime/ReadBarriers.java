@@ -19,19 +19,19 @@ final class ReadBarriers {
     private final long limitNanos;
     private final Deque<Round> confirmed = new ArrayDeque<>();
     private List<Completion<Long>> waiting = new ArrayList<>();
-    private Round underWay = Round.NONE;
+    private Round inFlight = Round.NONE;
     private long nextId;
 
     /** A read that only needs the leader's confirmation, and does not wait for entries to be applied. */
-    record Confirmation(Completion<Long> asked) implements Completion<Long> {
+    record Confirmation(Completion<Long> delegate) implements Completion<Long> {
         @Override
         public void done(Long index) {
-            asked.done(index);
+            delegate.done(index);
         }
 
         @Override
         public void failed(ClusterException cause) {
-            asked.failed(cause);
+            delegate.failed(cause);
         }
     }
 
@@ -42,7 +42,7 @@ final class ReadBarriers {
         private List<Completion<Long>> reads;
         private final long begun;
         private long firstId;
-        private long asked;
+        private long lastSent;
         private long index;
 
         Round(List<Completion<Long>> reads, long begun) {
@@ -83,11 +83,11 @@ final class ReadBarriers {
 
     /** Starts a round if reads are waiting and none is in flight. */
     void begin(RaftNode node, long now) {
-        if (underWay == Round.NONE && !waiting.isEmpty()) {
-            underWay = new Round(waiting, now);
-            underWay.firstId = nextId;
+        if (inFlight == Round.NONE && !waiting.isEmpty()) {
+            inFlight = new Round(waiting, now);
+            inFlight.firstId = nextId;
             waiting = new ArrayList<>();
-            ask(node, now);
+            sendRequest(node, now);
         }
     }
 
@@ -95,19 +95,19 @@ final class ReadBarriers {
      * Takes the response to any attempt of the current round. Each attempt was sent after the round's reads began, so
      * each response is valid for them. On a slow link, responses arrive only after the next attempt.
      */
-    void answered(ReadState answer) {
-        if (underWay != Round.NONE && isOfCurrentRound(answer.requestId())) {
-            Round answered = underWay;
-            underWay = Round.NONE;
-            answered.index = answer.index();
-            confirmed.add(answered);
-            answered.releaseConfirmations();
+    void onResponse(ReadState response) {
+        if (inFlight != Round.NONE && isOfCurrentRound(response.requestId())) {
+            Round round = inFlight;
+            inFlight = Round.NONE;
+            round.index = response.index();
+            confirmed.add(round);
+            round.releaseConfirmations();
         }
     }
 
     /** IDs start at a random value, so they may wrap around. */
     private boolean isOfCurrentRound(long id) {
-        return Long.compareUnsigned(id - underWay.firstId, nextId - underWay.firstId) < 0;
+        return Long.compareUnsigned(id - inFlight.firstId, nextId - inFlight.firstId) < 0;
     }
 
     /** Returns true if reads wait for entries to be applied. */
@@ -125,38 +125,38 @@ final class ReadBarriers {
 
     /** Retries the current round with the new leader, because the old one will not respond. */
     void leaderChanged(RaftNode node, long now) {
-        if (underWay != Round.NONE && node.lead() != 0) {
-            ask(node, now);
+        if (inFlight != Round.NONE && node.lead() != 0) {
+            sendRequest(node, now);
         }
     }
 
     /** Retries or times out the current round. Must be called periodically. */
     void tick(RaftNode node, long now) {
-        if (underWay == Round.NONE) {
+        if (inFlight == Round.NONE) {
             return;
         }
-        if (now - underWay.begun >= limitNanos) {
-            Round late = underWay;
-            underWay = Round.NONE;
+        if (now - inFlight.begun >= limitNanos) {
+            Round late = inFlight;
+            inFlight = Round.NONE;
             late.fail(
                     node.lead() == 0 ? Reason.NO_LEADER : Reason.TIMEOUT,
                     "no quorum confirmed the leader in time for a read");
-        } else if (now - underWay.asked >= retryNanos) {
-            ask(node, now);
+        } else if (now - inFlight.lastSent >= retryNanos) {
+            sendRequest(node, now);
         }
     }
 
     void stop() {
-        confirmed.add(underWay);
+        confirmed.add(inFlight);
         confirmed.add(new Round(waiting, 0));
         confirmed.forEach(round -> round.fail(Reason.STOPPED, "the member is stopping"));
         confirmed.clear();
         waiting = new ArrayList<>();
-        underWay = Round.NONE;
+        inFlight = Round.NONE;
     }
 
-    private void ask(RaftNode node, long now) {
-        underWay.asked = now;
+    private void sendRequest(RaftNode node, long now) {
+        inFlight.lastSent = now;
         node.readIndex(nextId++);
     }
 }

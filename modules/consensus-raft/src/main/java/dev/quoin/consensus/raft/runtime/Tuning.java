@@ -13,8 +13,8 @@ import dev.quoin.api.host.Knobs;
  *     delays watches on followers by up to this time
  * @param lazyReports wakes the raft thread for log and apply reports only if it waits for them. Saves wakeups, but the
  *     status may be one tick old
- * @param restAlone ticks only once per election timeout on a leader without followers. Lowers idle cost, but timeouts
- *     fire up to that much later
+ * @param slowTicksAlone ticks only once per election timeout on a leader without followers. Lowers idle cost, but
+ *     timeouts fire up to that much later
  * @param uncacheSettled evicts entries once they are applied and fully replicated. Reduces GC copying and heap size,
  *     but a new leader must read a slow follower's missing entries from disk
  */
@@ -23,7 +23,7 @@ record Tuning(
         boolean spareMessages,
         int commitDelayMicros,
         boolean lazyReports,
-        boolean restAlone,
+        boolean slowTicksAlone,
         boolean uncacheSettled) {
     /** Reads the settings from the knobs. */
     static Tuning of(Knobs knobs, RaftOptions options) {

@@ -37,25 +37,25 @@ final class EntryReader implements AutoCloseable {
     }
 
     /** Reads the entries in {@code [from, end)}, up to a size limit but at least one. */
-    synchronized List<Entry> read(long from, long end, long maxBytes) throws IOException, LogDamage {
+    synchronized List<Entry> read(long from, long end, long maxBytes) throws IOException, CorruptSegmentException {
         List<Entry> entries = new ArrayList<>((int) Math.min(end - from, 64));
         long left = maxBytes;
         for (long next = from; next < end && (left > 0 || entries.isEmpty()); ) {
-            LogIndex.Stretch stretch = index.locate(next, end);
-            left = stretch == null
+            LogIndex.Range range = index.locate(next, end);
+            left = range == null
                     ? index.addCached(next, end, left, entries)
-                    : addFromDisk(stretch, next, left, entries);
+                    : addFromDisk(range, next, left, entries);
             next = from + entries.size();
         }
         return entries;
     }
 
-    private long addFromDisk(LogIndex.Stretch stretch, long from, long bytesLeft, List<Entry> target)
-            throws IOException, LogDamage {
-        LogIndex.Point point = stretch.from();
+    private long addFromDisk(LogIndex.Range range, long from, long bytesLeft, List<Entry> target)
+            throws IOException, CorruptSegmentException {
+        LogIndex.Point point = range.from();
         SegmentInput in = new SegmentInput(open(point.segment()), WINDOW_BYTES);
         SegmentScanner scanner = new SegmentScanner(in, point.segment().salt(), point.position(), point.crcBefore());
-        for (long next = point.index(); next < stretch.endIndex(); next++) {
+        for (long next = point.index(); next < range.endIndex(); next++) {
             advanceToEntry(scanner, next);
             if (next >= from) {
                 Entry entry = decode(scanner, point.segment().seal());
@@ -69,18 +69,18 @@ final class EntryReader implements AutoCloseable {
         return bytesLeft;
     }
 
-    private static void advanceToEntry(SegmentScanner scanner, long wanted) throws IOException, LogDamage {
+    private static void advanceToEntry(SegmentScanner scanner, long wanted) throws IOException, CorruptSegmentException {
         do {
             if (!scanner.advance()) {
-                throw new LogDamage(scanner.end(), "no valid record where entry " + wanted + " should be");
+                throw new CorruptSegmentException(scanner.end(), "no valid record where entry " + wanted + " should be");
             }
         } while (!RecordHeader.isEntry(scanner.type()));
         if (scanner.bodyLong(0) != wanted) {
-            throw new LogDamage(scanner.position(), "entry " + scanner.bodyLong(0) + " where " + wanted + " should be");
+            throw new CorruptSegmentException(scanner.position(), "entry " + scanner.bodyLong(0) + " where " + wanted + " should be");
         }
     }
 
-    private static Entry decode(SegmentScanner scanner, @Nullable Seal seal) throws IOException, LogDamage {
+    private static Entry decode(SegmentScanner scanner, @Nullable Seal seal) throws IOException, CorruptSegmentException {
         EntryType type = EntryType.ofCode(scanner.type() - RecordHeader.ENTRY);
         long index = scanner.bodyLong(0);
         byte[] data = scanner.bodyLength() == RecordHeader.ENTRY_PREFIX
@@ -89,18 +89,18 @@ final class EntryReader implements AutoCloseable {
         if (seal != null && data.length > 0) {
             data = seal.open(index, data);
             if (data == null) {
-                throw new LogDamage(scanner.position(), "the encrypted entry " + index + " failed authentication");
+                throw new CorruptSegmentException(scanner.position(), "the encrypted entry " + index + " failed authentication");
             }
         }
         return new Entry(scanner.bodyLong(Long.BYTES), index, type, data);
     }
 
     /** Returns the most recently read segment, for error messages. */
-    synchronized String place() {
+    synchronized String location() {
         return segment == null ? "the log" : segment.path().toString();
     }
 
-    synchronized ClusterException damaged(LogDamage damage) {
+    synchronized ClusterException damaged(CorruptSegmentException damage) {
         return Recovery.damaged(segment == null ? Path.of("?") : segment.path(), damage);
     }
 

@@ -35,7 +35,7 @@ final class LogIndex {
     record Point(long index, OpenSegment segment, long position, int crcBefore) {}
 
     /** A range of entries in one segment, from a point to an exclusive end index. */
-    record Stretch(Point from, long endIndex) {}
+    record Range(Point from, long endIndex) {}
 
     LogIndex(long cacheBytes) {
         cache = new EntryCache(cacheBytes);
@@ -129,13 +129,13 @@ final class LogIndex {
     }
 
     /** Returns the file range to read for an entry, or null if the entry is cached. */
-    synchronized @Nullable Stretch locate(long index, long end) {
+    synchronized @Nullable Range locate(long index, long end) {
         if (cache.holds(index)) {
             return null;
         }
         int floor = floor(index);
         long next = floor + 1 < points.size() ? points.get(floor + 1).index : last + 1;
-        return new Stretch(points.get(floor), Math.min(next, end));
+        return new Range(points.get(floor), Math.min(next, end));
     }
 
     /** Adds cached entries to a list, up to a size limit. Returns the remaining byte budget. */

@@ -28,13 +28,13 @@ public final class LogStore implements AutoCloseable {
 
     private final LogIndex index;
     private final EntryReader reader;
-    private final SegmentRow segments;
-    private final PointPlan plan = new PointPlan();
+    private final LiveSegments segments;
+    private final PointSelector plan = new PointSelector();
     private final List<LogIndex.Point> newPoints = new ArrayList<>();
     private HardState written;
     private volatile HardState latest;
 
-    private LogStore(LogIndex index, EntryReader reader, SegmentRow segments, HardState state) {
+    private LogStore(LogIndex index, EntryReader reader, LiveSegments segments, HardState state) {
         this.index = index;
         this.reader = reader;
         this.segments = segments;
@@ -54,13 +54,13 @@ public final class LogStore implements AutoCloseable {
         Recovery recovery = new Recovery(files, index);
         try {
             TailWriter tail = recovery.run();
-            SegmentRow segments = new SegmentRow(files, options, recovery.segments(), recovery.records(), tail);
+            LiveSegments segments = new LiveSegments(files, options, recovery.segments(), recovery.records(), tail);
             LogStore opened = new LogStore(index, new EntryReader(files.disk(), index), segments, recovery.hardState());
             if (segments.fits(disk.sealing())) {
                 return opened;
             }
             LOG.info("rewriting the log in {} because its encryption settings have changed", directory);
-            opened.writeAgain();
+            opened.rewrite();
             return open(disk, directory, identity, options);
         } catch (IOException e) {
             throw failed("open", directory, e);
@@ -71,7 +71,7 @@ public final class LogStore implements AutoCloseable {
      * Rewrites the live log into one new segment, which takes effect atomically. A crash before that leaves the old
      * segments. A crash after it may leave both, and the new entries then override the old ones.
      */
-    private void writeAgain() throws IOException {
+    private void rewrite() throws IOException {
         segments.replace(firstIndex(), segment -> {
             segment.start(carriedStart());
             segment.hardState(latest);
@@ -89,7 +89,7 @@ public final class LogStore implements AutoCloseable {
                 segment.entry(entry);
             }
             return batch.size();
-        } catch (LogDamage damage) {
+        } catch (CorruptSegmentException damage) {
             throw reader.damaged(damage);
         }
     }
@@ -143,8 +143,8 @@ public final class LogStore implements AutoCloseable {
     }
 
     /** Returns the free space on the log's volume. */
-    public long room() {
-        return segments.room();
+    public long freeBytes() {
+        return segments.freeBytes();
     }
 
     /**
@@ -167,8 +167,8 @@ public final class LogStore implements AutoCloseable {
             if (from < firstIndex()) {
                 return null;
             }
-            throw new ClusterException(Reason.IO, "cannot read " + reader.place() + ": " + e.getMessage(), e);
-        } catch (LogDamage damage) {
+            throw new ClusterException(Reason.IO, "cannot read " + reader.location() + ": " + e.getMessage(), e);
+        } catch (CorruptSegmentException damage) {
             throw reader.damaged(damage);
         }
     }

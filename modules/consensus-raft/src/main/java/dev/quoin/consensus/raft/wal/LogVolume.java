@@ -11,14 +11,14 @@ import java.nio.file.Path;
  */
 final class LogVolume {
     /** Space is low if fewer than this many full segments fit. */
-    private static final int PLENTY = 4;
+    private static final int MIN_FREE_SEGMENTS = 4;
 
-    private static final int SMALLER = 32;
+    private static final int LOW_SPACE_DIVISOR = 32;
 
     private final Disk disk;
     private final Path directory;
     private final LogOptions options;
-    private boolean tight;
+    private boolean lowOnSpace;
 
     LogVolume(Disk disk, Path directory, LogOptions options) {
         this.disk = disk;
@@ -27,18 +27,18 @@ final class LogVolume {
     }
 
     /** Checks the free space. Called when the log grows and when it could shrink. */
-    void look() {
-        tight = disk.room(directory) < PLENTY * options.segmentBytes();
+    void checkFreeSpace() {
+        lowOnSpace = disk.room(directory) < MIN_FREE_SEGMENTS * options.segmentBytes();
     }
 
     /** Returns the size at which a segment is closed. */
     long segmentBytes() {
-        return tight ? options.segmentBytes() / SMALLER : options.segmentBytes();
+        return lowOnSpace ? options.segmentBytes() / LOW_SPACE_DIVISOR : options.segmentBytes();
     }
 
     /** Returns the number of files above which obsolete segments are deleted. */
     int keptFiles() {
-        return tight && !options.keepsAll() ? 0 : options.keptFiles();
+        return lowOnSpace && !options.keepsAll() ? 0 : options.keptFiles();
     }
 
     /**
@@ -46,7 +46,7 @@ final class LogVolume {
      *
      * @throws IOException the given failure, if it was not caused by a full volume
      */
-    void makeRoom(IOException failure) throws IOException {
+    void freeSpaceAfter(IOException failure) throws IOException {
         if (!disk.awaitRoom(directory, failure)) {
             throw failure;
         }

@@ -48,8 +48,8 @@ final class OpenSegment {
     }
 
     /** Opens the cipher described by the segment's first record. */
-    void openSeal(Sealing sealing, byte[] told) throws IOException {
-        seal = sealing.open(segment.path(), told, ownerOf(header.identity()));
+    void openSeal(Sealing sealing, byte[] sealHeader) throws IOException {
+        seal = sealing.open(segment.path(), sealHeader, ownerOf(header.identity()));
     }
 
     /** Returns the owner name that identifies a member in encrypted files. */

@@ -59,10 +59,10 @@ public final class ReadOnlyLog implements LogReader {
             if (found.isEmpty()) {
                 throw new ClusterException(Reason.IO, "there is no log in " + directory);
             }
-            List<Segment> row = found.subList(Recovery.beginOfRow(found), found.size());
-            ReadOnlyLog log = new ReadOnlyLog(directory, new HeldFiles(disk, row), changes);
+            List<Segment> sequence = found.subList(Recovery.startOfSequence(found), found.size());
+            ReadOnlyLog log = new ReadOnlyLog(directory, new HeldFiles(disk, sequence), changes);
             try {
-                log.walk(row, disk.sealing());
+                log.walk(sequence, disk.sealing());
             } catch (IOException | ClusterException e) {
                 log.close();
                 throw e;
@@ -73,22 +73,22 @@ public final class ReadOnlyLog implements LogReader {
         }
     }
 
-    private void walk(List<Segment> row, Sealing sealing) throws IOException {
-        Replay replay = new Replay(sealing, index, row.getFirst().firstIndex(), true);
-        Segment at = row.getFirst();
+    private void walk(List<Segment> sequence, Sealing sealing) throws IOException {
+        Replay replay = new Replay(sealing, index, sequence.getFirst().firstIndex(), true);
+        Segment at = sequence.getFirst();
         try {
             Integer chain = null;
-            for (Segment segment : row) {
+            for (Segment segment : sequence) {
                 at = segment;
-                chain = walk(segment, segment == row.getLast(), chain, replay);
+                chain = walk(segment, segment == sequence.getLast(), chain, replay);
             }
             if (!replay.reachesBeginning()) {
                 damage = new ClusterException(
                         Reason.CORRUPT,
-                        "the log segment before " + row.getFirst().path()
+                        "the log segment before " + sequence.getFirst().path()
                                 + " is missing: its entries are still needed");
             }
-        } catch (LogDamage found) {
+        } catch (CorruptSegmentException found) {
             damage = Recovery.damaged(at.path(), found);
         }
         state = replay.hardState();
@@ -96,16 +96,16 @@ public final class ReadOnlyLog implements LogReader {
 
     /** Returns the checksum of the segment's last record. */
     private int walk(Segment segment, boolean newest, @Nullable Integer chain, Replay replay)
-            throws IOException, LogDamage {
+            throws IOException, CorruptSegmentException {
         SegmentInput in = new SegmentInput(files.view(segment.sequence()), WINDOW_BYTES);
         SegmentHeader header = SegmentHeader.read(in);
-        header.checkPlace(segment, chain);
+        header.checkPosition(segment, chain);
         OpenSegment open = new OpenSegment(segment, header, in.size());
-        SegmentScanner scanner = replay.takeIn(open, in);
+        SegmentScanner scanner = replay.replay(open, in);
         if (newest) {
-            judgeTail(open, in, scanner);
+            validateTail(open, in, scanner);
         } else if (in.skipZeros(scanner.end(), in.size()) < in.size()) {
-            throw new LogDamage(scanner.end(), "no valid record, but more segments follow");
+            throw new CorruptSegmentException(scanner.end(), "no valid record, but more segments follow");
         }
         return scanner.crc();
     }
@@ -114,10 +114,10 @@ public final class ReadOnlyLog implements LogReader {
      * Checks the tail, allowing for a concurrent writer. A write between two reads looks like corruption, because data
      * follows a gap. If a valid record has now filled the gap, the log is shown as it was before that write.
      */
-    private void judgeTail(OpenSegment tail, SegmentInput in, SegmentScanner scanner) throws IOException, LogDamage {
+    private void validateTail(OpenSegment tail, SegmentInput in, SegmentScanner scanner) throws IOException, CorruptSegmentException {
         try {
-            TailJudge.endOfTorn(in, tail.salt(), scanner);
-        } catch (LogDamage found) {
+            TailValidator.endOfTorn(in, tail.salt(), scanner);
+        } catch (CorruptSegmentException found) {
             SegmentInput afresh = new SegmentInput(files.view(tail.sequence()), WINDOW_BYTES);
             if (!new SegmentScanner(afresh, tail.salt(), scanner.end(), scanner.crc()).advance()) {
                 throw found;
@@ -153,7 +153,7 @@ public final class ReadOnlyLog implements LogReader {
             }
         } catch (IOException e) {
             throw failed(directory, e);
-        } catch (LogDamage found) {
+        } catch (CorruptSegmentException found) {
             throw reader.damaged(found);
         }
     }

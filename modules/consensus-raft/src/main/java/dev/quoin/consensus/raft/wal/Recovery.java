@@ -58,7 +58,7 @@ final class Recovery {
             segments.add(first.segment());
             return first;
         }
-        int begin = beginOfRow(found);
+        int begin = startOfSequence(found);
         TailWriter tail = readAll(found.subList(begin, found.size()));
         for (Segment remain : found.subList(0, begin)) {
             LOG.info("removing log segment {}, left over from an earlier compaction", remain.path());
@@ -72,7 +72,7 @@ final class Recovery {
      * Returns the position of the first segment after the last sequence gap. A crash can undo the deletion of segments,
      * so those before a gap are leftovers, provided that the rest is complete.
      */
-    static int beginOfRow(List<Segment> found) {
+    static int startOfSequence(List<Segment> found) {
         int begin = found.size() - 1;
         while (begin > 0
                 && found.get(begin - 1).sequence() + 1 == found.get(begin).sequence()) {
@@ -81,18 +81,18 @@ final class Recovery {
         return begin;
     }
 
-    private TailWriter readAll(List<Segment> row) throws IOException {
-        Replay replay = new Replay(files.disk().sealing(), index, row.getFirst().firstIndex(), false);
+    private TailWriter readAll(List<Segment> sequence) throws IOException {
+        Replay replay = new Replay(files.disk().sealing(), index, sequence.getFirst().firstIndex(), false);
         Integer chain = null;
-        for (Segment closed : row.subList(0, row.size() - 1)) {
+        for (Segment closed : sequence.subList(0, sequence.size() - 1)) {
             chain = readClosed(closed, chain, replay);
         }
-        TailWriter tail = readNewest(row.getLast(), chain, replay);
+        TailWriter tail = readNewest(sequence.getLast(), chain, replay);
         hardState = replay.hardState();
         if (!replay.reachesBeginning()) {
             throw new ClusterException(
                     Reason.CORRUPT,
-                    "the log segment before " + row.getFirst().path() + " is missing: its entries are still needed");
+                    "the log segment before " + sequence.getFirst().path() + " is missing: its entries are still needed");
         }
         return tail;
     }
@@ -101,13 +101,13 @@ final class Recovery {
         try (DiskFile file = files.disk().openForRead(segment.path())) {
             SegmentInput in = new SegmentInput(file, WINDOW_BYTES);
             OpenSegment open = open(segment, in, chain);
-            SegmentScanner scanner = replay.takeIn(open, in);
+            SegmentScanner scanner = replay.replay(open, in);
             if (in.skipZeros(scanner.end(), in.size()) < in.size()) {
-                throw new LogDamage(scanner.end(), "no valid record, but more segments follow");
+                throw new CorruptSegmentException(scanner.end(), "no valid record, but more segments follow");
             }
             segments.add(open);
             return scanner.crc();
-        } catch (LogDamage damage) {
+        } catch (CorruptSegmentException damage) {
             throw damaged(segment.path(), damage);
         }
     }
@@ -117,30 +117,30 @@ final class Recovery {
         try {
             SegmentInput in = new SegmentInput(file, WINDOW_BYTES);
             OpenSegment open = open(segment, in, chain);
-            SegmentScanner scanner = replay.takeIn(open, in);
-            mend(segment.path(), file, scanner.end(), TailJudge.endOfTorn(in, open.salt(), scanner));
-            writeAgain(file, in, replay.epochBegin(), scanner.end());
+            SegmentScanner scanner = replay.replay(open, in);
+            repairTail(segment.path(), file, scanner.end(), TailValidator.endOfTorn(in, open.salt(), scanner));
+            rewrite(file, in, replay.epochBegin(), scanner.end());
             file.sync();
             segments.add(open);
             int epoch = scanner.syncFollows() ? scanner.epoch() + 1 : scanner.epoch();
             records.continueFrom(open.salt(), scanner.crc(), epoch);
             return files.writer(open, file, records, scanner.end());
-        } catch (LogDamage damage) {
+        } catch (CorruptSegmentException damage) {
             file.close();
             throw damaged(segment.path(), damage);
         }
     }
 
-    private OpenSegment open(Segment segment, SegmentInput in, @Nullable Integer chain) throws IOException, LogDamage {
+    private OpenSegment open(Segment segment, SegmentInput in, @Nullable Integer chain) throws IOException, CorruptSegmentException {
         SegmentHeader header = SegmentHeader.read(in);
         if (!header.identity().equals(files.identity())) {
             throw new ClusterException(Reason.CORRUPT, foreign(segment.path(), header));
         }
-        header.checkPlace(segment, chain);
+        header.checkPosition(segment, chain);
         return new OpenSegment(segment, header, in.size());
     }
 
-    private void mend(Path path, DiskFile file, long end, long tornEnd) throws IOException {
+    private void repairTail(Path path, DiskFile file, long end, long tornEnd) throws IOException {
         if (tornEnd == end) {
             return;
         }
@@ -154,7 +154,7 @@ final class Recovery {
      * Rewrites a range. After a failed sync the page cache can hold data that never reached the disk but is marked
      * clean, so another sync alone would not persist it.
      */
-    private static void writeAgain(DiskFile file, SegmentInput in, long from, long end) throws IOException {
+    private static void rewrite(DiskFile file, SegmentInput in, long from, long end) throws IOException {
         for (long at = from; at < end; at += WINDOW_BYTES) {
             int length = (int) Math.min(WINDOW_BYTES, end - at);
             file.write(ByteBuffer.wrap(in.copy(at, length)), at);
@@ -171,7 +171,7 @@ final class Recovery {
                         files.identity().memberId());
     }
 
-    static ClusterException damaged(Path path, LogDamage damage) {
+    static ClusterException damaged(Path path, CorruptSegmentException damage) {
         return new ClusterException(
                 Reason.CORRUPT,
                 "log segment " + path + " is damaged at offset " + damage.offset() + ": " + damage.getMessage(),

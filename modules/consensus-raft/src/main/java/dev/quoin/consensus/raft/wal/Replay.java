@@ -13,8 +13,8 @@ import java.nio.ByteOrder;
 final class Replay {
     private final Sealing sealing;
     private final LogIndex index;
-    private final boolean withPast;
-    private final PointPlan points = new PointPlan();
+    private final boolean includeCompacted;
+    private final PointSelector points = new PointSelector();
     private HardState hardState = HardState.EMPTY;
     private StartMark start = StartMark.BEGINNING;
     private long lowest;
@@ -23,12 +23,12 @@ final class Replay {
     /**
      * Creates a replay.
      *
-     * @param withPast whether to include compacted entries that are still on disk
+     * @param includeCompacted whether to include compacted entries that are still on disk
      */
-    Replay(Sealing sealing, LogIndex index, long firstIndex, boolean withPast) {
+    Replay(Sealing sealing, LogIndex index, long firstIndex, boolean includeCompacted) {
         this.sealing = sealing;
         this.index = index;
-        this.withPast = withPast;
+        this.includeCompacted = includeCompacted;
         this.lowest = firstIndex;
         index.beginAt(firstIndex);
     }
@@ -49,7 +49,7 @@ final class Replay {
     }
 
     /** Replays all valid records of a segment and returns the scanner, positioned at their end. */
-    SegmentScanner takeIn(OpenSegment segment, SegmentInput in) throws IOException, LogDamage {
+    SegmentScanner replay(OpenSegment segment, SegmentInput in) throws IOException, CorruptSegmentException {
         SegmentScanner scanner = new SegmentScanner(in, segment.salt(), SegmentHeader.BYTES, segment.salt());
         epochBegin = SegmentHeader.BYTES;
         int epoch = 0;
@@ -58,15 +58,15 @@ final class Replay {
                 epoch = scanner.epoch();
                 epochBegin = scanner.position();
             }
-            takeIn(segment, scanner);
+            replay(segment, scanner);
         }
         if (scanner.end() == SegmentHeader.BYTES) {
-            throw new LogDamage(SegmentHeader.BYTES, "the segment has no valid first record");
+            throw new CorruptSegmentException(SegmentHeader.BYTES, "the segment has no valid first record");
         }
         return scanner;
     }
 
-    private void takeIn(OpenSegment segment, SegmentScanner scanner) throws IOException, LogDamage {
+    private void replay(OpenSegment segment, SegmentScanner scanner) throws IOException, CorruptSegmentException {
         byte type = scanner.type();
         if (RecordHeader.isEntry(type)) {
             entry(segment, scanner);
@@ -78,22 +78,22 @@ final class Replay {
         } else if (type == RecordHeader.SEAL) {
             openSeal(segment, scanner.bodyFrom(0));
         } else {
-            throw new LogDamage(scanner.position(), "unknown record type " + type);
+            throw new CorruptSegmentException(scanner.position(), "unknown record type " + type);
         }
     }
 
-    private void openSeal(OpenSegment segment, byte[] told) {
+    private void openSeal(OpenSegment segment, byte[] sealHeader) {
         try {
-            segment.openSeal(sealing, told);
+            segment.openSeal(sealing, sealHeader);
         } catch (IOException e) {
             throw new ClusterException(Reason.CORRUPT, String.valueOf(e.getMessage()), e);
         }
     }
 
-    private void entry(OpenSegment segment, SegmentScanner scanner) throws IOException, LogDamage {
+    private void entry(OpenSegment segment, SegmentScanner scanner) throws IOException, CorruptSegmentException {
         long entryIndex = scanner.bodyLong(0);
         if (entryIndex > index.lastIndex() + 1) {
-            throw new LogDamage(scanner.position(), "entry " + entryIndex + " follows entry " + index.lastIndex());
+            throw new CorruptSegmentException(scanner.position(), "entry " + entryIndex + " follows entry " + index.lastIndex());
         }
         lowest = Math.min(lowest, entryIndex);
         index.placed(
@@ -111,7 +111,7 @@ final class Replay {
                 lowest = mark.index() + 1;
                 points.interrupt();
             }
-            if (mark.replaces() || !withPast) {
+            if (mark.replaces() || !includeCompacted) {
                 index.startAt(mark);
             }
         }

@@ -109,7 +109,7 @@ final class SegmentFiles {
                 return file;
             } catch (IOException e) {
                 file.close();
-                volume.makeRoom(e);
+                volume.freeSpaceAfter(e);
             }
         }
     }

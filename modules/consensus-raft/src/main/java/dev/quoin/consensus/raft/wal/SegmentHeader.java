@@ -71,14 +71,14 @@ record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long
     }
 
     /** Reads the header of a segment. */
-    static SegmentHeader read(SegmentInput in) throws IOException, LogDamage {
+    static SegmentHeader read(SegmentInput in) throws IOException, CorruptSegmentException {
         if (in.size() < BYTES) {
-            throw new LogDamage(0, "the file is too short for a header");
+            throw new CorruptSegmentException(0, "the file is too short for a header");
         }
         try {
             return decode(in.copy(0, BYTES));
         } catch (IllegalArgumentException e) {
-            throw new LogDamage(0, String.valueOf(e.getMessage()));
+            throw new CorruptSegmentException(0, String.valueOf(e.getMessage()));
         }
     }
 
@@ -88,12 +88,12 @@ record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long
      * @param segment the segment as described by its name
      * @param chain the checksum of the previous segment's last record, or null if there is none
      */
-    void checkPlace(Segment segment, @Nullable Integer chain) throws LogDamage {
+    void checkPosition(Segment segment, @Nullable Integer chain) throws CorruptSegmentException {
         if (sequence != segment.sequence() || firstIndex != segment.firstIndex()) {
-            throw new LogDamage(0, "the header does not match the file name");
+            throw new CorruptSegmentException(0, "the header does not match the file name");
         }
         if (chain != null && previousCrc != chain) {
-            throw new LogDamage(0, "the checksum chain does not continue from the previous segment");
+            throw new CorruptSegmentException(0, "the checksum chain does not continue from the previous segment");
         }
     }
 

@@ -70,7 +70,7 @@ final class SegmentInput {
     }
 
     /** Returns true if the header at a position has a valid check field. */
-    boolean headerFits(long position, int salt) throws IOException {
+    boolean isHeaderValid(long position, int salt) throws IOException {
         int at = load(position, RecordHeader.BYTES);
         crc.reset();
         crc.update(window.array(), at + RecordHeader.LENGTH_AT, RecordHeader.CHECK_AT - RecordHeader.LENGTH_AT);

@@ -25,7 +25,7 @@ final class SegmentScanner {
 
     /** Advances to the next record. Returns false if there is no valid one. */
     boolean advance() throws IOException {
-        if (next + RecordHeader.BYTES > in.size() || !in.headerFits(next, salt)) {
+        if (next + RecordHeader.BYTES > in.size() || !in.isHeaderValid(next, salt)) {
             return false;
         }
         int at = in.load(next, RecordHeader.BYTES);

@@ -61,8 +61,8 @@ final class TailWriter {
 
     /** Appends the encryption header for the following entries. */
     void seal(Seal seal) throws IOException {
-        byte[] told = seal.header();
-        records.begin(RecordHeader.SEAL, told.length).put(told);
+        byte[] header = seal.header();
+        records.begin(RecordHeader.SEAL, header.length).put(header);
         writeIfFull();
     }
 
@@ -121,7 +121,7 @@ final class TailWriter {
                 file.write(finished, end);
                 return;
             } catch (IOException e) {
-                volume.makeRoom(e);
+                volume.freeSpaceAfter(e);
                 finished.rewind();
             }
         }
@@ -137,7 +137,7 @@ final class TailWriter {
             extend(size);
             file.sync();
             segment.setBytes(size);
-            volume.look();
+            volume.checkFreeSpace();
         }
     }
 
@@ -147,7 +147,7 @@ final class TailWriter {
                 file.setSize(size);
                 return;
             } catch (IOException e) {
-                volume.makeRoom(e);
+                volume.freeSpaceAfter(e);
             }
         }
     }

@@ -3,7 +3,7 @@
  * overwritten by a conflict stay in the files, and readers skip them. docs/internals/formats.md specifies the format.
  *
  * <p>{@link dev.quoin.consensus.raft.wal.LogStore} is the entry point. One thread writes, while others may read entries
- * and terms. {@code Recovery} opens the log, {@code SegmentScanner} iterates over records, {@code TailJudge}
+ * and terms. {@code Recovery} opens the log, {@code SegmentScanner} iterates over records, {@code TailValidator}
  * distinguishes a torn tail from corruption, {@code TailWriter} appends, and {@code LogIndex} locates entries. If
  * encryption is configured, entry data is encrypted with a per-segment key held by {@code OpenSegment}.
  */

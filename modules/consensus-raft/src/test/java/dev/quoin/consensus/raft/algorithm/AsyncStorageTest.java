@@ -273,11 +273,11 @@ class AsyncStorageTest {
         Peer peer = peer();
         peer.node.step(append(2, 1, 1, 1, 1, entry(1, 2), entry(1, 3), entry(1, 4)));
         peer.takeReady();
-        List<Entry> handedOut = peer.appends.element().entries();
+        List<Entry> deliveredIndex = peer.appends.element().entries();
         peer.node.step(append(3, 2, 2, 1, 1, entry(2, 3)));
         peer.node.step(append(3, 2, 3, 2, 1, entry(2, 4), entry(2, 5)));
         peer.takeReady();
-        assertThat(handedOut).extracting(Entry::term).containsExactly(1L, 1L, 1L);
+        assertThat(deliveredIndex).extracting(Entry::term).containsExactly(1L, 1L, 1L);
         peer.work();
         assertThat(peer.storage.term(4)).isEqualTo(2);
     }

@@ -23,11 +23,11 @@ class RaftCorporaTest {
 
     @TestFactory
     Stream<DynamicTest> matchesEveryCorpusFile() {
-        Optional<Path> folder = Corpora.folder();
-        assumeTrue(folder.isPresent(), "raft corpora are absent: set " + Corpora.LOCATION + " to their directory");
-        List<Path> interaction = Corpora.files(folder.get(), "interaction");
-        List<Path> quorum = Corpora.files(folder.get(), "quorum");
-        List<Path> confchange = Corpora.files(folder.get(), "confchange");
+        Optional<Path> directory = Corpora.directory();
+        assumeTrue(directory.isPresent(), "raft corpora are absent: set " + Corpora.LOCATION + " to their directory");
+        List<Path> interaction = Corpora.files(directory.get(), "interaction");
+        List<Path> quorum = Corpora.files(directory.get(), "quorum");
+        List<Path> confchange = Corpora.files(directory.get(), "confchange");
         assertThat(interaction).hasSize(28);
         assertThat(quorum).hasSize(4);
         assertThat(confchange).hasSize(9);
@@ -38,7 +38,7 @@ class RaftCorporaTest {
 
     @AfterAll
     static void report() {
-        if (Corpora.folder().isPresent()) {
+        if (Corpora.directory().isPresent()) {
             System.out.println("raft corpora: " + PASSED.get() + " of " + FILES + " files");
         } else {
             System.out.println("raft corpora: skipped, set " + Corpora.LOCATION + " to their directory");

@@ -23,7 +23,7 @@ class SparedMessagesTest {
     /** Returns a leader that has committed index 2 in its own term. */
     private static Peer leader(ConfState members) {
         Peer leader =
-                Peer.create(1, members, builder -> builder.sparesMessages(true)).lead(2);
+                Peer.create(1, members, builder -> builder.reduceMessages(true)).lead(2);
         leader.receive(AppendResponse.accepted(2, 1, 2, 2));
         return leader;
     }
@@ -33,13 +33,13 @@ class SparedMessagesTest {
     }
 
     private static Peer follower() {
-        return Peer.oneOfThree(builder -> builder.sparesMessages(true));
+        return Peer.oneOfThree(builder -> builder.reduceMessages(true));
     }
 
     @Test
     void onlyCommitOnlyAppendsAreQuiet() {
         Peer leader = leader();
-        leader.node.tellCommit();
+        leader.node.flushCommit();
         leader.work();
         assertThat(leader.sent(Append.class))
                 .filteredOn(append -> append.to() == 2 && append.commit() == 2)
@@ -69,11 +69,11 @@ class SparedMessagesTest {
         leader.receive(AppendResponse.accepted(2, 1, 2, 3));
         leader.receive(AppendResponse.accepted(3, 1, 2, 3));
         assertThat(leader.takeSent()).isEmpty();
-        assertThat(leader.node.keepsCommit()).isTrue();
+        assertThat(leader.node.hasDeferredCommit()).isTrue();
         leader.node.propose("b".getBytes(UTF_8));
         leader.work();
         assertThat(leader.sent(Append.class)).hasSize(2).allMatch(append -> append.commit() == 3);
-        assertThat(leader.node.keepsCommit()).isFalse();
+        assertThat(leader.node.hasDeferredCommit()).isFalse();
     }
 
     @Test
@@ -85,7 +85,7 @@ class SparedMessagesTest {
         assertThat(leader.takeSent()).isEmpty();
         leader.receive(AppendResponse.accepted(2, 1, 2, 4));
         assertThat(leader.takeSent()).containsExactly(new Append(1, 3, 2, 4, 2, 4, List.of(), true));
-        assertThat(leader.node.keepsCommit()).isTrue();
+        assertThat(leader.node.hasDeferredCommit()).isTrue();
     }
 
     @Test
@@ -169,7 +169,7 @@ class SparedMessagesTest {
         Peer leader = Peer.create(
                 1,
                 ConfState.ofVoters(1, 2, 3, 4, 5),
-                builder -> builder.sparesMessages(true).preVote(false));
+                builder -> builder.reduceMessages(true).preVote(false));
         leader.node.campaign();
         leader.work();
         for (long voter = 2; voter <= 3; voter++) {

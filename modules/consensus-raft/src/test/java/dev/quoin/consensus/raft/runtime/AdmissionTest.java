@@ -35,9 +35,9 @@ class AdmissionTest {
         cluster.network().isolate(leader.id(), List.of(1L, 2L, 3L));
         leader.node().readIndex(new Answer<>());
         List<String> written = write(leader);
-        assertThat(underWay(leader)).isEqualTo(UNDER_WAY);
+        assertThat(inFlight(leader)).isEqualTo(UNDER_WAY);
         cluster.simulation().runFor(Duration.ofMillis(1100));
-        assertThat(underWay(leader)).isEqualTo(WRITES);
+        assertThat(inFlight(leader)).isEqualTo(WRITES);
         cluster.network().heal();
         cluster.awaitAgreement();
         assertThat(SimCluster.commandsOf(leader)).isEqualTo(written);
@@ -52,7 +52,7 @@ class AdmissionTest {
         cluster.network().isolate(leader.id(), List.of(1L, 2L, 3L));
         leader.node().readIndex(new Answer<>());
         write(leader);
-        assertThat(underWay(leader)).isEqualTo(expected);
+        assertThat(inFlight(leader)).isEqualTo(expected);
     }
 
     @Test
@@ -61,7 +61,7 @@ class AdmissionTest {
         SimMember writer = cluster.member(leader.id() % 3 + 1);
         SimMember reader = cluster.member(writer.id() % 3 + 1);
         List<Long> most = new ArrayList<>();
-        leader.machine().onCommand(command -> most.add(underWay(leader)));
+        leader.machine().onCommand(command -> most.add(inFlight(leader)));
         Answer<Long> read = new Answer<>();
         reader.node().readIndex(read);
         cluster.simulation().runUntil("read", read::isAnswered, SimCluster.PATIENCE);
@@ -98,7 +98,7 @@ class AdmissionTest {
         return written;
     }
 
-    private static long underWay(SimMember leader) {
+    private static long inFlight(SimMember leader) {
         ConsensusStatus status = leader.node().status();
         return status.lastIndex() - status.appliedIndex();
     }

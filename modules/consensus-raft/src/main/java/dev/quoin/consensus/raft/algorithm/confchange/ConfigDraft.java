@@ -35,9 +35,9 @@ final class ConfigDraft {
     }
 
     /** Enters the joint state. Later changes affect only the incoming voters. */
-    void splitVoters(boolean leaveByItself) {
+    void splitVoters(boolean leaveAutomatically) {
         outgoing = voters;
-        autoLeave = leaveByItself;
+        autoLeave = leaveAutomatically;
     }
 
     /** Leaves the joint state and drops the progress of members that are neither voters nor learners. */

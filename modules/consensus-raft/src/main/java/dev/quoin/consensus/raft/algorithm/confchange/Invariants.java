@@ -11,16 +11,16 @@ final class Invariants {
     private Invariants() {}
 
     static void check(ConfState config, ProgressMap progress) {
-        everybodyHasProgress(config.allVoters(), progress);
-        everybodyHasProgress(config.learners(), progress);
-        everybodyHasProgress(config.learnersNext(), progress);
+        requireProgress(config.allVoters(), progress);
+        requireProgress(config.learners(), progress);
+        requireProgress(config.learnersNext(), progress);
         nextLearnersAreOutgoingVoters(config, progress);
         learnersDoNotVote(config, progress);
         require(config.isJoint() || config.learnersNext().isEmpty(), "only a joint configuration can have pending learners");
         require(config.isJoint() || !config.autoLeave(), "only a joint configuration can be left automatically");
     }
 
-    private static void everybodyHasProgress(IdSet ids, ProgressMap progress) {
+    private static void requireProgress(IdSet ids, ProgressMap progress) {
         for (long id : ids.toArray()) {
             require(progress.get(id) != null, "missing replication state of member " + name(id));
         }

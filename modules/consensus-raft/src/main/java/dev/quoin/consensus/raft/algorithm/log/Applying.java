@@ -13,7 +13,7 @@ public final class Applying {
     private final Trace trace;
     private final long maxBytes;
     private long applied;
-    private long handedOut;
+    private long deliveredIndex;
     private long bytes;
     private boolean paused;
 
@@ -21,7 +21,7 @@ public final class Applying {
         this.log = log;
         this.trace = trace;
         this.applied = applied;
-        this.handedOut = applied;
+        this.deliveredIndex = applied;
         this.maxBytes = maxBytes;
     }
 
@@ -31,8 +31,8 @@ public final class Applying {
     }
 
     /** Returns the highest index delivered to the state machine. */
-    public long handedOut() {
-        return handedOut;
+    public long deliveredIndex() {
+        return deliveredIndex;
     }
 
     /** Returns the size limit on entries delivered but not yet applied. */
@@ -47,7 +47,7 @@ public final class Applying {
      */
     public boolean hasNext(boolean unstableToo) {
         // A pending snapshot must be installed before any entry is applied.
-        return !paused && !log.hasPendingSnapshot() && handedOut < end(unstableToo);
+        return !paused && !log.hasPendingSnapshot() && deliveredIndex < end(unstableToo);
     }
 
     /** Returns the committed entries that have not been delivered yet, up to the size limit. */
@@ -55,9 +55,9 @@ public final class Applying {
         if (!hasNext(unstableToo)) {
             return List.of();
         }
-        List<Entry> entries = log.slice(handedOut + 1, end(unstableToo) + 1, maxBytes - bytes);
+        List<Entry> entries = log.slice(deliveredIndex + 1, end(unstableToo) + 1, maxBytes - bytes);
         if (entries == null) {
-            throw trace.fatal("entries from index %d were compacted before they were applied", handedOut + 1);
+            throw trace.fatal("entries from index %d were compacted before they were applied", deliveredIndex + 1);
         }
         paused = entries.isEmpty();
         return entries;
@@ -70,10 +70,10 @@ public final class Applying {
 
     /** Records that entries were delivered to the state machine. */
     public void accept(List<Entry> entries, boolean unstableToo) {
-        handedOut = entries.getLast().index();
+        deliveredIndex = entries.getLast().index();
         bytes += Entry.encodedSize(entries);
         // If deliverable entries remain, the size limit truncated this batch.
-        paused = bytes >= maxBytes || handedOut < end(unstableToo);
+        paused = bytes >= maxBytes || deliveredIndex < end(unstableToo);
     }
 
     /**
@@ -87,7 +87,7 @@ public final class Applying {
                     "applied index %d must be between the previous one, %d, and the commit index %d", index, applied, log.committed());
         }
         applied = index;
-        handedOut = Math.max(handedOut, index);
+        deliveredIndex = Math.max(deliveredIndex, index);
         bytes = Math.max(bytes - size, 0);
         paused = bytes >= maxBytes;
     }

@@ -229,7 +229,7 @@ public final class RaftLog {
                 .formatted(
                         committed,
                         applying.applied(),
-                        applying.handedOut(),
+                        applying.deliveredIndex(),
                         unstable.offset(),
                         unstable.offsetInProgress(),
                         unstable.size());

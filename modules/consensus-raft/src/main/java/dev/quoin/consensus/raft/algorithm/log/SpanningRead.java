@@ -15,12 +15,12 @@ final class SpanningRead {
         if (stable == null || to <= unstable.offset() || stable.size() < cut - from) {
             return stable;
         }
-        long room = maxBytes - Entry.encodedSize(stable);
-        if (room <= 0) {
+        long budget = maxBytes - Entry.encodedSize(stable);
+        if (budget <= 0) {
             return stable;
         }
-        List<Entry> rest = EntrySlice.limit(unstable.slice(unstable.offset(), to), room);
-        if (rest.size() == 1 && rest.getFirst().encodedSize() > room) {
+        List<Entry> rest = EntrySlice.limit(unstable.slice(unstable.offset(), to), budget);
+        if (rest.size() == 1 && rest.getFirst().encodedSize() > budget) {
             return stable;
         }
         return concat(stable, rest);

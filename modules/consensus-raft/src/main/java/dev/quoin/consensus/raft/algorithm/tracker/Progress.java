@@ -148,7 +148,7 @@ public final class Progress {
     }
 
     /** Returns true when this commit index or a later one was sent. */
-    public boolean wasTold(long commit) {
+    public boolean wasCommitSent(long commit) {
         return sentCommit >= commit;
     }
 

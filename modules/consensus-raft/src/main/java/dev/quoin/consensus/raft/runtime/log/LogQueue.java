@@ -15,17 +15,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogQueue {
     /** Several times the appends that a leader has in flight to one follower. */
-    private static final int MAX_UNDER_WAY = 4096;
+    private static final int MAX_IN_FLIGHT = 4096;
 
-    private final Handover toLog;
+    private final OverflowQueue toLog;
     private final LogWriter writer;
-    private int underWay;
+    private int inFlight;
     private long queuedBytes;
-    private @Nullable Message lastPromised;
+    private @Nullable Message lastQueuedResponse;
     private @Nullable HardState unwritten;
 
     public LogQueue(Agent write, LogWriter writer) {
-        this.toLog = new Handover(write);
+        this.toLog = new OverflowQueue(write);
         this.writer = writer;
     }
 
@@ -33,15 +33,15 @@ public final class LogQueue {
      * Queues a log write. Returns the responses that can be delivered immediately; the log thread delivers the rest.
      */
     public List<Message> add(StorageAppend work) {
-        if (!needsDisk(work) && (underWay == 0 || isPromised(work.responses()))) {
+        if (!needsDisk(work) && (inFlight == 0 || isAlreadyQueued(work.responses()))) {
             unwritten = work.hardState() == null ? unwritten : work.hardState();
-            return underWay == 0 ? work.responses() : List.of();
+            return inFlight == 0 ? work.responses() : List.of();
         }
         HardState state = work.hardState() == null ? unwritten : work.hardState();
         unwritten = null;
-        underWay++;
+        inFlight++;
         queuedBytes += Entry.payloadSize(work.entries());
-        lastPromised = work.responses().isEmpty() ? null : work.responses().getLast();
+        lastQueuedResponse = work.responses().isEmpty() ? null : work.responses().getLast();
         toLog.add(() -> writer.take(work, state));
         return List.of();
     }
@@ -54,23 +54,23 @@ public final class LogQueue {
      * Returns true if the responses are empty or repeat the last queued one. The algorithm requests a durability report
      * with every write, even if it has already requested the same report.
      */
-    private boolean isPromised(List<Message> answers) {
-        return answers.isEmpty() || (answers.size() == 1 && answers.getFirst().equals(lastPromised));
+    private boolean isAlreadyQueued(List<Message> responses) {
+        return responses.isEmpty() || (responses.size() == 1 && responses.getFirst().equals(lastQueuedResponse));
     }
 
     /** Records that the log thread has completed this many requests. */
-    public void written(int pieces) {
-        underWay -= pieces;
+    public void written(int requests) {
+        inFlight -= requests;
     }
 
     /** Returns true if the log thread has work that it has not reported as done. */
     public boolean isWriting() {
-        return underWay > 0;
+        return inFlight > 0;
     }
 
     /** Returns true if a follower must ignore appends, because each would queue a response behind a hung disk. */
     public boolean isFull() {
-        return underWay >= MAX_UNDER_WAY;
+        return inFlight >= MAX_IN_FLIGHT;
     }
 
     /** Returns the payload size of the entries that are not durable yet, and so stay in memory. */

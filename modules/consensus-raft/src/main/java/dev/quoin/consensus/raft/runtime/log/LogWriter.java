@@ -39,7 +39,7 @@ public final class LogWriter {
     /** Receives durability reports on the log thread. */
     public interface Reports {
         /** Reports the number of completed requests, with the responses for the raft thread. */
-        void written(int pieces, List<Message> answers);
+        void written(int requests, List<Message> responses);
     }
 
     /**
@@ -115,14 +115,14 @@ public final class LogWriter {
         flush();
         durableBytes = writtenBytes;
         steps.incrementAndGet();
-        int pieces = taken;
+        int requests = taken;
         taken = 0;
         mustSync = false;
         forPeers.forEach(peers);
         forPeers.clear();
         List<Message> report = forRaft;
         forRaft = new ArrayList<>();
-        reports.written(pieces, report);
+        reports.written(requests, report);
     }
 
     /** Returns a counter that rises with each append and each sync. Thread-safe. */

@@ -74,11 +74,11 @@ public final class Admission {
     }
 
     /** Records a read on any member, which activates the write window. */
-    public void readAsked(long now) {
+    public void onRead(long now) {
         limitedUntil = now + READS_REMEMBERED;
     }
 
-    public boolean anyWait() {
+    public boolean hasWaiting() {
         return !own.isEmpty() || !forwarded.isEmpty();
     }
 
@@ -140,10 +140,10 @@ public final class Admission {
     }
 
     private void appendOwn(RaftNode node, long ceiling, long now) {
-        long room = ceiling - node.uncommittedBytes();
-        if (room > 0 && !own.isEmpty()) {
+        long budget = ceiling - node.uncommittedBytes();
+        if (budget > 0 && !own.isEmpty()) {
             long offered = own.firstOffered();
-            own.append(node, room);
+            own.append(node, budget);
             stages.proposed(offered, node.lastIndex(), now);
         }
     }
@@ -155,7 +155,7 @@ public final class Admission {
         }
         boolean reading = limits.windowBytes != 0 && now - limitedUntil < 0;
         // Entries in the log can leave the heap, and waiting proposals cannot.
-        boolean tooMuchWaits = own.bytes() + forwarded.bytes() + unapplied > limits.inFlightBytes;
-        return reading && !tooMuchWaits ? limits.windowBytes : limits.inFlightBytes;
+        boolean backlogTooLarge = own.bytes() + forwarded.bytes() + unapplied > limits.inFlightBytes;
+        return reading && !backlogTooLarge ? limits.windowBytes : limits.inFlightBytes;
     }
 }

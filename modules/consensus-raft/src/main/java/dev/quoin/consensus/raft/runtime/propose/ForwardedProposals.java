@@ -49,8 +49,8 @@ public final class ForwardedProposals {
     }
 
     /** Proposes entries until {@code room} bytes are used. The last entry may exceed the budget. */
-    void propose(RaftNode node, long room) {
-        for (long left = room; left > 0 && !waiting.isEmpty(); ) {
+    void propose(RaftNode node, long budget) {
+        for (long left = budget; left > 0 && !waiting.isEmpty(); ) {
             Propose next = takeFitting(left);
             left -= release(next);
             node.step(next);
@@ -72,11 +72,11 @@ public final class ForwardedProposals {
     }
 
     /** Removes the first message, or the part of it that fits. The remainder stays at the head of the queue. */
-    private Propose takeFitting(long room) {
+    private Propose takeFitting(long budget) {
         Waiting head = waiting.remove();
         Propose first = head.message;
         List<Entry> entries = first.entries();
-        long left = room;
+        long left = budget;
         int count = 0;
         while (left > 0 && count < entries.size()) {
             left -= entries.get(count++).data().length;

@@ -63,8 +63,8 @@ public final class ProposalQueue {
     /**
      * Appends commands to the leader's log until {@code room} bytes are used. The last command may exceed the budget.
      */
-    void append(RaftNode node, long room) {
-        for (long left = room; left > 0 && !waiting.isEmpty(); ) {
+    void append(RaftNode node, long budget) {
+        for (long left = budget; left > 0 && !waiting.isEmpty(); ) {
             List<byte[]> group = nextGroup(Math.min(left, MAX_BYTES));
             if (node.propose(group) == StepResult.PROPOSAL_DROPPED) {
                 dropAll(Reason.LEADER_CHANGED);
@@ -106,12 +106,12 @@ public final class ProposalQueue {
         first.onDropped.dropped(reason);
     }
 
-    private List<byte[]> nextGroup(long most) {
+    private List<byte[]> nextGroup(long maxBytes) {
         List<byte[]> group = new ArrayList<>();
         long size = 0;
         for (Proposal proposal : waiting) {
             size += proposal.command.length;
-            if (size > most && !group.isEmpty()) {
+            if (size > maxBytes && !group.isEmpty()) {
                 break;
             }
             group.add(proposal.command);

@@ -83,7 +83,7 @@ public final class OutgoingSnapshots {
     public void requested(PeerMessage request) {
         Sent earlier = recipients.get(request.from());
         Snapshot snapshot =
-                earlier != null && earlier.until == null ? null : offer(SnapshotRequest.leastIndex(request));
+                earlier != null && earlier.until == null ? null : offer(SnapshotRequest.minIndex(request));
         if (snapshot != null) {
             send(SnapshotRequest.response(request, snapshot));
         }
@@ -135,7 +135,7 @@ public final class OutgoingSnapshots {
     }
 
     /** Returns the highest compaction index that does not force a follower to fetch another snapshot. */
-    public long mayCutTo() {
+    public long maxCompactionIndex() {
         return recipients.values().stream().mapToLong(Sent::index).min().orElse(Long.MAX_VALUE);
     }
 

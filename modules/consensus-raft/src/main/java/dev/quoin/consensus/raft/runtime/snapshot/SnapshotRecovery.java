@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs a member whose log was truncated to a snapshot file that is damaged or does not fit beside the store. It asks the
- * other members for a snapshot that is at least as new. Any member's state is valid, because it is committed.
+ * Repairs a member whose log was truncated to a snapshot file that is damaged or does not fit beside the store. It asks
+ * the other members for a snapshot that is at least as new. Any member's state is valid, because it is committed.
  *
  * <p>The member takes no part in Raft meanwhile, and keeps its vote and all entries that it has acknowledged. Owned by
  * the apply thread, except for {@link #isActive} and {@link #receive}.

@@ -12,12 +12,12 @@ import dev.quoin.consensus.raft.algorithm.message.Snapshot;
 public final class SnapshotRequest {
     private SnapshotRequest() {}
 
-    static PeerMessage request(long from, long to, long leastIndex) {
-        return new AppendResponse(from, to, 0, 0, true, leastIndex, 0);
+    static PeerMessage request(long from, long to, long minIndex) {
+        return new AppendResponse(from, to, 0, 0, true, minIndex, 0);
     }
 
     /** Returns the minimum index that a request accepts, or 0 if the message is not a request. */
-    public static long leastIndex(PeerMessage message) {
+    public static long minIndex(PeerMessage message) {
         return message.term() == 0 && message instanceof AppendResponse request ? request.hintIndex() : 0;
     }
 

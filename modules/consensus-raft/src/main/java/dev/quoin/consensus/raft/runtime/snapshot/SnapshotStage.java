@@ -46,8 +46,8 @@ public final class SnapshotStage {
     }
 
     /**
-     * Truncates the log if the state machine has switched to a snapshot that the log lacks. No other thread may be writing
-     * the log.
+     * Truncates the log if the state machine has switched to a snapshot that the log lacks. No other thread may be
+     * writing the log.
      */
     public static void alignLog(SnapshotSpool spool, LogStore log, long applied) throws IOException {
         Snapshot snapshot = spool.announced();

@@ -89,9 +89,9 @@ final class SpoolReader implements AutoCloseable {
         return plain;
     }
 
-    private int length(ByteBuffer field, int most) throws IOException {
+    private int length(ByteBuffer field, int max) throws IOException {
         int length = field.getInt();
-        if (length < 0 || length > most) {
+        if (length < 0 || length > max) {
             throw new IOException(path + ": damaged at offset " + (position - Integer.BYTES));
         }
         return length;

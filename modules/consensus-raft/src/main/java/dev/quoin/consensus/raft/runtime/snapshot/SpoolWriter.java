@@ -12,8 +12,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an incoming snapshot to a file, in the format of docs/internals/formats.md. Unencrypted parts are written immediately to
- * bound memory use; encrypted data is buffered until it fills a part. Not thread-safe.
+ * Writes an incoming snapshot to a file, in the format of docs/internals/formats.md. Unencrypted parts are written
+ * immediately to bound memory use; encrypted data is buffered until it fills a part. Not thread-safe.
  */
 final class SpoolWriter implements AutoCloseable {
     static final long MAGIC = 0x504e534e494f5551L; // "QUOINSNP"

@@ -19,15 +19,15 @@ public final class Corpora {
     private Corpora() {}
 
     /** Returns the directory that {@link #LOCATION} names, or nothing if it is not set. */
-    public static Optional<Path> folder() {
+    public static Optional<Path> directory() {
         return Optional.ofNullable(System.getProperty(LOCATION, System.getenv(LOCATION)))
                 .filter(location -> !location.isEmpty())
                 .map(Path::of);
     }
 
     /** Returns the files of one kind. */
-    public static List<Path> files(Path folder, String kind) {
-        try (Stream<Path> files = Files.list(folder.resolve(kind))) {
+    public static List<Path> files(Path directory, String kind) {
+        try (Stream<Path> files = Files.list(directory.resolve(kind))) {
             return files.filter(path -> path.toString().endsWith(".txt"))
                     .sorted()
                     .toList();

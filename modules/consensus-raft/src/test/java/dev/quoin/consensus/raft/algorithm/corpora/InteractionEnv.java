@@ -62,7 +62,7 @@ final class InteractionEnv {
         Member member = member(id);
         StorageAppend work = member.appendWork.poll();
         if (work == null) {
-            out.print("no append work to perform");
+            out.print("the append queue is empty");
             return;
         }
         out.printLine("Processing:\n" + MessageText.of(id, work, false).print(""));
@@ -77,7 +77,7 @@ final class InteractionEnv {
         Member member = member(id);
         StorageApply work = member.applyWork.poll();
         if (work == null) {
-            out.print("no apply work to perform");
+            out.print("the apply queue is empty");
             return;
         }
         out.printLine("Processing:\n" + MessageText.of(id, work, false).print(""));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Network {
     private final List<Member> members;
     private final Output out;
-    private final List<Message> onTheWay = new ArrayList<>();
+    private final List<Message> inFlight = new ArrayList<>();
 
     Network(List<Member> members, Output out) {
         this.members = members;
@@ -20,11 +20,11 @@ final class Network {
     }
 
     void add(Message message) {
-        onTheWay.add(message);
+        inFlight.add(message);
     }
 
     boolean hasMessagesFor(long id) {
-        return onTheWay.stream().anyMatch(message -> message.to() == id);
+        return inFlight.stream().anyMatch(message -> message.to() == id);
     }
 
     /** Delivers or drops the messages in flight to a member, optionally of one type only. Returns their number. */
@@ -41,7 +41,7 @@ final class Network {
 
     private List<Message> take(long to, @Nullable String type, boolean drop) {
         List<Message> taken = new ArrayList<>();
-        for (Iterator<Message> all = onTheWay.iterator(); all.hasNext(); ) {
+        for (Iterator<Message> all = inFlight.iterator(); all.hasNext(); ) {
             Message message = all.next();
             boolean typeMatches = type == null || message.type().toString().equals(type);
             if (message.to() == to && typeMatches && !(drop && isLocal(message))) {

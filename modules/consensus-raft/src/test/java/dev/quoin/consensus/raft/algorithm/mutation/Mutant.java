@@ -5,14 +5,14 @@ import java.util.List;
 
 /** A mutation that breaks one of 15 error-prone rules of the algorithm by replacing fragments of source text. */
 final class Mutant {
-    final int point;
-    final String what;
+    final int rule;
+    final String description;
     final String test;
     final List<Edit> edits = new ArrayList<>();
 
-    private Mutant(int point, String what, String test) {
-        this.point = point;
-        this.what = what;
+    private Mutant(int rule, String description, String test) {
+        this.rule = rule;
+        this.description = description;
         this.test = test;
     }
 
@@ -32,8 +32,8 @@ final class Mutant {
      *
      * @param test the test that must detect it, as {@code Class.method}
      */
-    static Mutant of(int point, String what, String test, String file, String fragment, String replacement) {
-        return new Mutant(point, what, test).and(file, fragment, replacement);
+    static Mutant of(int rule, String description, String test, String file, String fragment, String replacement) {
+        return new Mutant(rule, description, test).and(file, fragment, replacement);
     }
 
     Mutant and(String file, String fragment, String replacement) {
@@ -43,6 +43,6 @@ final class Mutant {
 
     @Override
     public String toString() {
-        return "point " + point + ": " + what;
+        return "point " + rule + ": " + description;
     }
 }

@@ -14,7 +14,7 @@ final class Mutants {
     }
 
     private static List<Mutant> storage() {
-        String held = "message instanceof AppendResponse || message instanceof VoteResponse || beginsTerm(message)";
+        String held = "message instanceof AppendResponse || message instanceof VoteResponse || startsTerm(message)";
         return List.of(
                 Mutant.of(
                         1,
@@ -22,7 +22,7 @@ final class Mutants {
                         "AsyncStorageTest.appendResponseWaitsUntilEntriesAreDurable",
                         "Outbox",
                         held,
-                        "message.to() == ownId || message instanceof VoteResponse || beginsTerm(message)"),
+                        "message.to() == ownId || message instanceof VoteResponse || startsTerm(message)"),
                 Mutant.of(
                         1,
                         "votes are requested before the term is durable",
@@ -35,22 +35,22 @@ final class Mutants {
                         "pre-vote requests wait for a write",
                         "AsyncStorageTest.requestsPreVotesImmediately",
                         "Outbox",
-                        "!request.preVote() && !asksEarly",
-                        "!asksEarly"),
+                        "!request.preVote() && !earlyVoteRequests",
+                        "!earlyVoteRequests"),
                 Mutant.of(
                         1,
                         "votes are sent before the write",
                         "AsyncStorageTest.voteWaitsUntilItIsWritten",
                         "Outbox",
                         held,
-                        "message instanceof AppendResponse || message.to() == ownId || beginsTerm(message)"),
+                        "message instanceof AppendResponse || message.to() == ownId || startsTerm(message)"),
                 Mutant.of(
                         1,
                         "pre-vote responses do not wait for earlier writes",
                         "AsyncStorageTest.preVoteWaitsForEarlierWork",
                         "Outbox",
                         held,
-                        "message instanceof AppendResponse || message.to() == ownId || beginsTerm(message)"
+                        "message instanceof AppendResponse || message.to() == ownId || startsTerm(message)"
                                 + " || message instanceof VoteResponse v && !v.preVote()"),
                 Mutant.of(
                         1,
@@ -86,8 +86,8 @@ final class Mutants {
                         "a commit index advance causes an fsync",
                         "AsyncStorageTest.advanceOfTheCommitIndexNeedsNoFsync",
                         "ReadyAssembly",
-                        "raft.vote != handedHard.vote();",
-                        "raft.vote != handedHard.vote() || hardChanged();"),
+                        "raft.vote != deliveredHard.vote();",
+                        "raft.vote != deliveredHard.vote() || hardChanged();"),
                 Mutant.of(
                         15,
                         "the commit index restarts below the applied index",

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.TestFactory;
 class MutationRunTest {
     private static final AtomicInteger NOTICED = new AtomicInteger();
 
-    private final Workshop workshop = new Workshop();
+    private final MutantCompiler compiler = new MutantCompiler();
 
     @Test
     void everyRuleHasMutant() {
         assertThat(Mutants.all().stream()
-                        .mapToInt(mutant -> mutant.point)
+                        .mapToInt(mutant -> mutant.rule)
                         .distinct()
                         .sorted())
                 .containsExactly(IntStream.rangeClosed(1, 15).boxed().toArray(Integer[]::new));
@@ -38,7 +38,7 @@ class MutationRunTest {
     }
 
     private void notice(Mutant mutant) {
-        boolean noticed = new Trial(workshop.compile(mutant)).fails(mutant.test);
+        boolean noticed = new Trial(compiler.compile(mutant)).fails(mutant.test);
         assertThat(noticed).as("%s is noticed by %s", mutant, mutant.test).isTrue();
         NOTICED.incrementAndGet();
         System.out.println(mutant + ": " + mutant.test + " fails");

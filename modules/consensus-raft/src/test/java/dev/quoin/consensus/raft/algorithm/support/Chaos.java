@@ -29,7 +29,7 @@ public final class Chaos {
     private static final int MEMBERS = 5;
 
     private final Random random;
-    private final Promises promises = new Promises();
+    private final SafetyChecker promises = new SafetyChecker();
     private final Map<Long, Peer> peers = new TreeMap<>();
     private final List<PeerMessage> wire = new ArrayList<>();
     private final boolean[][] broken = new boolean[MEMBERS + 1][MEMBERS + 1];
@@ -52,7 +52,7 @@ public final class Chaos {
 
     private void settings(RaftConfigBuilder builder) {
         builder.asyncStorageWrites(true)
-                .sparesMessages(true)
+                .reduceMessages(true)
                 .stepDownOnRemoval(true)
                 .randomInt(random::nextInt)
                 .maxInflightMessages(4)
@@ -79,7 +79,7 @@ public final class Chaos {
             } else if (dice < 950) {
                 peer.node.propose(("c" + commands++).getBytes(StandardCharsets.UTF_8));
             } else if (dice < 990) {
-                promises.readAsked(++readIds);
+                promises.onRead(++readIds);
                 peer.node.readIndex(readIds);
             } else {
                 disturb(peer);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Checks the safety properties that a group must keep under any fault. */
-final class Promises {
+final class SafetyChecker {
     private final Map<Long, RaftNode> leaders = new HashMap<>();
     private final Map<Long, Entry> applied = new HashMap<>();
     private final Map<Long, Long> asked = new HashMap<>();
@@ -38,7 +38,7 @@ final class Promises {
     }
 
     /** Records a read request, which must see every entry that any member has applied so far. */
-    void readAsked(long id) {
+    void onRead(long id) {
         asked.put(id, highest);
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
  * The live segments of a log, oldest first. Owned by the writer thread; any thread may call {@link #bytes} and
  * {@link #tail}.
  */
-final class SegmentRow {
+final class LiveSegments {
     private final SegmentFiles files;
     private final LogOptions options;
     private final Deque<OpenSegment> segments;
@@ -24,7 +24,7 @@ final class SegmentRow {
      *
      * @param segments the recovered segments, ending with the tail
      */
-    SegmentRow(
+    LiveSegments(
             SegmentFiles files,
             LogOptions options,
             Deque<OpenSegment> segments,
@@ -49,7 +49,7 @@ final class SegmentRow {
     }
 
     /** Returns the free space on the log's volume. */
-    long room() {
+    long freeBytes() {
         return files.disk().room(files.directory());
     }
 
@@ -114,7 +114,7 @@ final class SegmentRow {
 
     /** Retires the files of dropped segments. If free space allows, some are kept for inspection. */
     void retire(List<OpenSegment> dropped) throws IOException {
-        files.volume().look();
+        files.volume().checkFreeSpace();
         int kept = files.volume().keptFiles();
         if (!dropped.isEmpty() || kept < options.keptFiles()) {
             files.retire(dropped, kept);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A bounded queue from many threads to one agent. It occupies one slot in the agent's inbox regardless of its length,
  * so it never crowds out reports from the engine's own threads.
  */
-final class Intake<T> {
+final class BoundedInbox<T> {
     private final MpscArrayQueue<T> queue;
     private final int capacity;
     private final long maxWeight;
@@ -31,7 +31,7 @@ final class Intake<T> {
      * @param onAgent receives each item, on the agent's thread
      * @param onStopped receives each item left after {@link #stop}, on any thread
      */
-    Intake(int capacity, Agent agent, Consumer<T> onAgent, Consumer<T> onStopped) {
+    BoundedInbox(int capacity, Agent agent, Consumer<T> onAgent, Consumer<T> onStopped) {
         this(capacity, Long.MAX_VALUE, item -> 0, agent, onAgent, onStopped);
     }
 
@@ -41,7 +41,7 @@ final class Intake<T> {
      * @param maxWeight the limit on the total weight
      * @param weigher returns an item's weight, which must not change
      */
-    Intake(
+    BoundedInbox(
             int capacity,
             long maxWeight,
             ToLongFunction<T> weigher,
@@ -66,7 +66,7 @@ final class Intake<T> {
             agent.offer(drain);
         }
         if (stopped) {
-            turnAway();
+            rejectQueued();
         }
         return true;
     }
@@ -96,7 +96,7 @@ final class Intake<T> {
     /** Rejects all queued and future items. Called after the agent has stopped. */
     void stop() {
         stopped = true;
-        turnAway();
+        rejectQueued();
     }
 
     private void drain() {
@@ -114,7 +114,7 @@ final class Intake<T> {
         }
     }
 
-    private synchronized void turnAway() {
+    private synchronized void rejectQueued() {
         for (T item = poll(); item != null; item = poll()) {
             onStopped.accept(item);
         }

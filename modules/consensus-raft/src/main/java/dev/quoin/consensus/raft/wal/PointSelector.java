@@ -3,7 +3,7 @@ package dev.quoin.consensus.raft.wal;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the entries whose file positions are indexed. Entries must be passed in record order. */
-final class PointPlan {
+final class PointSelector {
     private @Nullable OpenSegment segment;
     private long lastIndex;
     private long lastPosition;

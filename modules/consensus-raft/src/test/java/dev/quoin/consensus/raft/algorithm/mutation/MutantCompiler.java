@@ -14,7 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles the files of the algorithm that a mutant changes. */
-final class Workshop {
+final class MutantCompiler {
     private static final String PACKAGE = "dev/quoin/consensus/raft/algorithm/";
     private static final Path SOURCES = Path.of("src", "main", "java");
 
@@ -25,7 +25,7 @@ final class Workshop {
         Map<String, String> sources = new LinkedHashMap<>();
         for (Edit edit : mutant.edits) {
             sources.put(
-                    PACKAGE + edit.file(), edit.apply(sources.computeIfAbsent(PACKAGE + edit.file(), Workshop::read)));
+                    PACKAGE + edit.file(), edit.apply(sources.computeIfAbsent(PACKAGE + edit.file(), MutantCompiler::read)));
         }
         return compiler.compile(sources);
     }

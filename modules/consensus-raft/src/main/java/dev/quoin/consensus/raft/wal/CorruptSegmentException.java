@@ -1,12 +1,12 @@
 package dev.quoin.consensus.raft.wal;
 
 /** Thrown if a segment is corrupt at some offset. */
-final class LogDamage extends Exception {
+final class CorruptSegmentException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final long offset;
 
-    LogDamage(long offset, String what) {
+    CorruptSegmentException(long offset, String what) {
         super(what);
         this.offset = offset;
     }

@@ -8,13 +8,13 @@ import java.util.Deque;
  * Passes work to an agent in order, and buffers it while the agent's inbox is full. Used by one thread, which must
  * bound the amount of work.
  */
-public final class Handover {
+public final class OverflowQueue {
     private final Agent agent;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
 
     private boolean held;
 
-    public Handover(Agent agent) {
+    public OverflowQueue(Agent agent) {
         this.agent = agent;
     }
 

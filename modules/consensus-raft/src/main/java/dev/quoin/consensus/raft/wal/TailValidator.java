@@ -10,7 +10,7 @@ import java.io.IOException;
  * <p>Two findings prove corruption: a following record of a later epoch, because an epoch ends with a successful sync;
  * or a record that has no missing sector but fails its checksum.
  */
-final class TailJudge {
+final class TailValidator {
     /** The unit that disks write atomically. */
     private static final int SECTOR = 512;
 
@@ -27,7 +27,7 @@ final class TailJudge {
      *
      * @param epoch the epoch that a record at the offset would have
      */
-    private TailJudge(SegmentInput in, int salt, long offset, int epoch) {
+    private TailValidator(SegmentInput in, int salt, long offset, int epoch) {
         this.in = in;
         this.salt = salt;
         this.offset = offset;
@@ -39,23 +39,23 @@ final class TailJudge {
      *
      * @param scanner positioned at the last valid record
      */
-    static long endOfTorn(SegmentInput in, int salt, SegmentScanner scanner) throws IOException, LogDamage {
+    static long endOfTorn(SegmentInput in, int salt, SegmentScanner scanner) throws IOException, CorruptSegmentException {
         int epoch = scanner.syncFollows() ? scanner.epoch() + 1 : scanner.epoch();
-        return new TailJudge(in, salt, scanner.end(), epoch).judge();
+        return new TailValidator(in, salt, scanner.end(), epoch).validate();
     }
 
-    private long judge() throws IOException, LogDamage {
+    private long validate() throws IOException, CorruptSegmentException {
         if (allZero(offset, in.size())) {
             return offset;
         }
-        long dirtEnd = lastNonZero() + 1;
-        refuseIfLaterEpochFollows(dirtEnd);
+        long nonZeroEnd = lastNonZero() + 1;
+        refuseIfLaterEpochFollows(nonZeroEnd);
         refuseUnlessSectorIsMissing();
-        return dirtEnd;
+        return nonZeroEnd;
     }
 
-    private void refuseIfLaterEpochFollows(long dirtEnd) throws IOException, LogDamage {
-        for (long at = offset; at + RecordHeader.BYTES <= dirtEnd; at++) {
+    private void refuseIfLaterEpochFollows(long nonZeroEnd) throws IOException, CorruptSegmentException {
+        for (long at = offset; at + RecordHeader.BYTES <= nonZeroEnd; at++) {
             int in0 = in.load(at, RecordHeader.BYTES);
             int ahead = in.bytes().getInt(in0 + RecordHeader.EPOCH_AT) - epoch;
             byte type = in.bytes().get(in0 + RecordHeader.TYPE_AT);
@@ -64,32 +64,32 @@ final class TailJudge {
                     && ahead < MAX_EPOCHS_AHEAD
                     && RecordHeader.isKnown(type)
                     && (flags | RecordHeader.FLAG_SYNC_FOLLOWS) == RecordHeader.FLAG_SYNC_FOLLOWS;
-            if (plausible && in.headerFits(at, salt)) {
-                throw new LogDamage(offset, "no valid record, but one that was synced later follows at offset " + at);
+            if (plausible && in.isHeaderValid(at, salt)) {
+                throw new CorruptSegmentException(offset, "no valid record, but one that was synced later follows at offset " + at);
             }
         }
     }
 
-    private void refuseUnlessSectorIsMissing() throws IOException, LogDamage {
+    private void refuseUnlessSectorIsMissing() throws IOException, CorruptSegmentException {
         long headerEnd = offset + RecordHeader.BYTES;
         if (headerEnd > in.size()) {
-            throw new LogDamage(offset, "the file ends within a record");
+            throw new CorruptSegmentException(offset, "the file ends within a record");
         }
         if (allZero(offset, headerEnd)) {
             return;
         }
-        if (!in.headerFits(offset, salt)) {
+        if (!in.isHeaderValid(offset, salt)) {
             if (!missesSector(headerEnd)) {
-                throw new LogDamage(offset, "a record header does not match its checksum");
+                throw new CorruptSegmentException(offset, "a record header does not match its checksum");
             }
             return;
         }
         long length = in.bytes().getInt(in.load(offset, RecordHeader.BYTES) + RecordHeader.LENGTH_AT);
         if (length < 0 || headerEnd + length > in.size()) {
-            throw new LogDamage(offset, "the file ends within a record");
+            throw new CorruptSegmentException(offset, "the file ends within a record");
         }
         if (!missesSector(headerEnd + length)) {
-            throw new LogDamage(offset, "a record does not match its checksum");
+            throw new CorruptSegmentException(offset, "a record does not match its checksum");
         }
     }
 
