@@ -312,7 +312,7 @@ final class RaftThreads {
                 context.stateMachine(),
                 links,
                 snapshots,
-                new RaftDriver.Waiting(
+                new RaftDriver.Trackers(
                         new Admission(
                                 new ProposalQueue(ownBacklog),
                                 new ForwardedProposals(forwardedBacklog),

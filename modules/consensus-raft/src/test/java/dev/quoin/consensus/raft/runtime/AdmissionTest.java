@@ -20,7 +20,7 @@ class AdmissionTest {
     private static final int WRITES = 100;
     private static final String LARGE = "x".repeat((10 << 10) - 3);
     /** The number of writes that fill the default window of 160 KiB. */
-    private static final int UNDER_WAY = 16;
+    private static final int IN_FLIGHT = 16;
 
     private SimCluster cluster = new SimCluster(1, new RaftProvider(), Map.of(), 3);
 
@@ -35,7 +35,7 @@ class AdmissionTest {
         cluster.network().isolate(leader.id(), List.of(1L, 2L, 3L));
         leader.node().readIndex(new Answer<>());
         List<String> written = write(leader);
-        assertThat(inFlight(leader)).isEqualTo(UNDER_WAY);
+        assertThat(inFlight(leader)).isEqualTo(IN_FLIGHT);
         cluster.simulation().runFor(Duration.ofMillis(1100));
         assertThat(inFlight(leader)).isEqualTo(WRITES);
         cluster.network().heal();
@@ -69,7 +69,7 @@ class AdmissionTest {
         cluster.simulation()
                 .runUntil("all are written", () -> SimCluster.commandsOf(writer).size() == WRITES, SimCluster.PATIENCE);
         assertThat(SimCluster.commandsOf(writer)).isEqualTo(written);
-        assertThat(most).allSatisfy(entries -> assertThat(entries).isLessThanOrEqualTo(UNDER_WAY));
+        assertThat(most).allSatisfy(entries -> assertThat(entries).isLessThanOrEqualTo(IN_FLIGHT));
     }
 
     @Test
@@ -83,7 +83,7 @@ class AdmissionTest {
         }
         cluster.simulation().runFor(Duration.ofMillis(1));
         leader.stop();
-        assertThat(proposals.subList(UNDER_WAY, WRITES))
+        assertThat(proposals.subList(IN_FLIGHT, WRITES))
                 .extracting(SimCluster.Proposal::dropped)
                 .containsOnly("STOPPED");
     }

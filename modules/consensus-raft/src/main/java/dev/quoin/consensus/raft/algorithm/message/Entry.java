@@ -49,7 +49,7 @@ public record Entry(long term, long index, EntryType type, byte[] data) {
     }
 
     private static int varintSize(long value) {
-        // Seven bits to a byte, and one byte even for zero.
+        // A varint takes one byte per 7 bits, and at least one byte.
         return (70 - Long.numberOfLeadingZeros(value | 1)) / 7;
     }
 }

@@ -1,8 +1,8 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * The kinds of messages, with etcd's codes and names. Kinds that etcd sends only to itself and that are method calls
- * here are left out.
+ * The kinds of messages, with etcd's codes and names. etcd's local messages that are method calls in Quoin are
+ * omitted.
  */
 public enum MessageType {
     /** {@link Propose}. */

@@ -6,11 +6,11 @@ package dev.quoin.consensus.raft.algorithm.message;
  *
  * @param from the voter
  * @param to the candidate
- * @param term granted: the term of the request; rejected: the voter's own
- * @param preVote whether it answers a pre-vote
+ * @param term the request's term if granted, or the voter's term if rejected
+ * @param preVote whether this responds to a pre-vote
  * @param reject whether the vote is refused
- * @param commit rejected: the voter's commit index; otherwise 0
- * @param commitTerm rejected: the term of the entry there, or 0 if it is not known; otherwise 0
+ * @param commit the voter's commit index if rejected; otherwise 0
+ * @param commitTerm the term of the entry at that index if rejected and known; otherwise 0
  */
 public record VoteResponse(long from, long to, long term, boolean preVote, boolean reject, long commit, long commitTerm)
         implements PeerMessage {

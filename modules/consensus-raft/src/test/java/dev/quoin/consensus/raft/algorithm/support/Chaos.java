@@ -23,7 +23,8 @@ import java.util.TreeMap;
 
 /**
  * Drives members with seeded random faults: lost, duplicated and reordered messages, slow disks and state machines,
- * crashes that lose unwritten state, broken links, and membership changes. {@link Promises} checks safety.
+ * crashes that lose unwritten state, broken links, and membership changes. {@link SafetyChecker} checks
+ * the results.
  */
 public final class Chaos {
     private static final int MEMBERS = 5;
@@ -150,7 +151,7 @@ public final class Chaos {
         if (wire.isEmpty()) {
             return;
         }
-        // Mostly one of the oldest, so that there is progress.
+        // Usually pick one of the oldest, so that the group makes progress.
         int at = random.nextInt(random.nextBoolean() ? Math.min(wire.size(), 4) : wire.size());
         PeerMessage message = random.nextInt(12) == 0 ? wire.get(at) : wire.remove(at);
         boolean lost = random.nextInt(15) == 0 || broken[(int) message.from()][(int) message.to()];
