@@ -87,8 +87,8 @@ class PlantedBugsTest {
                 PlantedBug.of("a read round accepts only the response to its last attempt")
                         .inConsensus(
                                 "runtime/ReadBarriers",
-                                "isOfCurrentRound(answer.requestId())",
-                                "answer.requestId() == nextId - 1"),
+                                "isOfCurrentRound(response.requestId())",
+                                "response.requestId() == nextId - 1"),
                 Scenario.SLOW_LINKS,
                 "KV_RANGE while the links are slow");
     }
