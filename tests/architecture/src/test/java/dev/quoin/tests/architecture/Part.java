@@ -17,7 +17,7 @@ enum Part {
     PROTOCOL("dev.quoin.protocol", 630),
     ETCD_FILES("dev.quoin.etcd.files", 35, API, PROTOCOL),
     CORE("dev.quoin.core", 450, API, PROTOCOL, ETCD_FILES),
-    CONSENSUS_RAFT("dev.quoin.consensus.raft", 190, API),
+    CONSENSUS_RAFT("dev.quoin.consensus.raft", 180, API),
     CONSENSUS_SHARED_LOG("dev.quoin.consensus.sharedlog", 60, API),
     LOG_FOLDER("dev.quoin.log.folder", 9, API),
     LOG_POSTGRES("dev.quoin.log.postgres", 15, API),

@@ -69,7 +69,7 @@ public class History {
     }
 
     /** Returns a view that records sent puts but ignores their acknowledgments. */
-    History ignoringAcknowledgments() {
+    public History ignoringAcknowledgments() {
         History whole = this;
         return new History() {
             @Override
