@@ -2,8 +2,8 @@ package dev.quoin.benchmarks.cli;
 
 import dev.quoin.benchmarks.compare.Comparison;
 import dev.quoin.benchmarks.compare.EndpointRun;
-import dev.quoin.benchmarks.compare.Measurements;
 import dev.quoin.benchmarks.compare.Machine;
+import dev.quoin.benchmarks.compare.Measurements;
 import dev.quoin.benchmarks.compare.Plan;
 import dev.quoin.benchmarks.http2.GrpcConnector;
 import dev.quoin.benchmarks.report.Caveats;

@@ -59,8 +59,8 @@ final class Join implements Callable<Integer> {
             OutputOptions.write(
                     svg,
                     Overview.picture(runs)
-                            .orElseThrow(
-                                    () -> new IllegalArgumentException("--svg needs runs that include both etcd and Quoin")));
+                            .orElseThrow(() ->
+                                    new IllegalArgumentException("--svg needs runs that include both etcd and Quoin")));
         }
         return 0;
     }

@@ -28,19 +28,21 @@ final class LoadOptions {
     @Option(
             names = "--clients",
             defaultValue = "1000",
-            description = "concurrent requests over all connections; lists use at most 8 "
-                    + "(default: ${DEFAULT-VALUE})")
+            description =
+                    "concurrent requests over all connections; lists use at most 8 " + "(default: ${DEFAULT-VALUE})")
     int clients;
 
     @Option(
             names = "--watchers",
             defaultValue = "1000",
-            description =
-                    "watchers in the watch, watch-prefix and watch-own workloads; one stream per connection "
-                            + "(default: ${DEFAULT-VALUE})")
+            description = "watchers in the watch, watch-prefix and watch-own workloads; one stream per connection "
+                    + "(default: ${DEFAULT-VALUE})")
     int watchers;
 
-    @Option(names = "--value-size", defaultValue = "256", description = "value size in bytes (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--value-size",
+            defaultValue = "256",
+            description = "value size in bytes (default: ${DEFAULT-VALUE})")
     int valueBytes;
 
     @Option(names = "--keys", defaultValue = "100000", description = "distinct keys (default: ${DEFAULT-VALUE})")
@@ -71,10 +73,7 @@ final class LoadOptions {
     @Option(names = "--seed", defaultValue = "1", description = "random seed (default: ${DEFAULT-VALUE})")
     long seed;
 
-    @Option(
-            names = "--rounds",
-            defaultValue = "3",
-            description = "measurements per server (default: ${DEFAULT-VALUE})")
+    @Option(names = "--rounds", defaultValue = "3", description = "measurements per server (default: ${DEFAULT-VALUE})")
     int rounds;
 
     @Option(
@@ -87,9 +86,8 @@ final class LoadOptions {
     @Option(
             names = "--busy",
             defaultValue = "0s",
-            description =
-                    "load by 300 clients on 30 connections before the warm-up, so few clients can test a server "
-                            + "that has served many requests (default: ${DEFAULT-VALUE}, none)")
+            description = "load by 300 clients on 30 connections before the warm-up, so few clients can test a server "
+                    + "that has served many requests (default: ${DEFAULT-VALUE}, none)")
     Duration busy = Duration.ZERO;
 
     @Option(names = "--warmup", defaultValue = "5s", description = "load before measuring (default: ${DEFAULT-VALUE})")
@@ -115,18 +113,14 @@ final class LoadOptions {
             description = "skip the restart measurement at the end of each round, to save time")
     boolean withoutRestart;
 
-    @Option(
-            names = "--profile",
-            description =
-                    "repeat each workload once with the CPU profiler (JVM servers only)")
+    @Option(names = "--profile", description = "repeat each workload once with the CPU profiler (JVM servers only)")
     boolean profile;
 
     @Option(
             names = "--members",
             defaultValue = "1",
-            description =
-                    "members per cluster; connections are spread over them, and CPU and memory are totals "
-                            + "(default: ${DEFAULT-VALUE})")
+            description = "members per cluster; connections are spread over them, and CPU and memory are totals "
+                    + "(default: ${DEFAULT-VALUE})")
     int members;
 
     @Option(
@@ -142,8 +136,7 @@ final class LoadOptions {
 
     @Option(
             names = "--work-dir",
-            description =
-                    "parent of the temporary data directories (default: the system's temporary directory)")
+            description = "parent of the temporary data directories (default: the system's temporary directory)")
     Path folder = Path.of(System.getProperty("java.io.tmpdir"));
 
     Plan plan() {

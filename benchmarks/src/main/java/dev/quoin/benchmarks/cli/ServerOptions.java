@@ -42,7 +42,10 @@ final class ServerOptions {
     @Nullable
     Long pid;
 
-    @Option(names = "--baseline", paramLabel = "LABEL", description = "the server that ratios refer to (default: the first etcd)")
+    @Option(
+            names = "--baseline",
+            paramLabel = "LABEL",
+            description = "the server that ratios refer to (default: the first etcd)")
     @Nullable
     String baseline;
 
@@ -75,8 +78,7 @@ final class ServerOptions {
     /** Rejects conflicting options. */
     void check(ParseResult given) {
         if (compare.isEmpty() == (endpoint == null)) {
-            throw new IllegalArgumentException(
-                    "specify the servers with either --compare or --endpoint; see --help");
+            throw new IllegalArgumentException("specify the servers with either --compare or --endpoint; see --help");
         }
         if (endpoint == null && pid != null) {
             throw new IllegalArgumentException("--pid requires --endpoint");

@@ -17,8 +17,7 @@ final class PhaseMeter {
     private static final double NANOS_PER_MICRO = 1e3;
 
     private final @Nullable ProcessUsage server;
-    private final ProcessUsage client =
-            new ProcessUsage(ProcessHandle.current().pid(), false);
+    private final ProcessUsage client = new ProcessUsage(ProcessHandle.current().pid(), false);
 
     /** A phase of load that may fail. */
     @FunctionalInterface

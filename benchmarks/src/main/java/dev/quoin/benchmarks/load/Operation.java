@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param weight its frequency relative to the workload's other operations
  * @param span the number of consecutive keys it touches, starting at the chosen key
- * @param minResponseBytes the minimum size of a correct response in bytes; a get that finds nothing is cheap and must not
- *     count
+ * @param minResponseBytes the minimum size of a correct response in bytes; a get that finds nothing is cheap and must
+ *     not count
  * @param fallback the fallback operation if the server does not implement the method, or null
  */
 record Operation(

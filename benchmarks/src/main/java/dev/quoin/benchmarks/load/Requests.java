@@ -110,6 +110,7 @@ final class Requests {
     }
 
     private Operation operation(EtcdMethods method, MessageLite message, int weight, long span, long minResponseBytes) {
-        return new Operation(method, new RequestTemplate(message, shape.valueBytes()), weight, span, minResponseBytes, null);
+        return new Operation(
+                method, new RequestTemplate(message, shape.valueBytes()), weight, span, minResponseBytes, null);
     }
 }

@@ -20,7 +20,8 @@ final class WatchCall extends GrpcCall implements WatchResponseParser.Listener {
 
     private final GrpcConnection connection;
     private final Watching owner;
-    private final ResponseMessages messages = new ResponseMessages((in, end) -> WatchResponseParser.read(in, end, this));
+    private final ResponseMessages messages =
+            new ResponseMessages((in, end) -> WatchResponseParser.read(in, end, this));
 
     WatchCall(GrpcConnection connection, List<? extends MessageLite> creations, Watching owner) {
         this.connection = connection;

@@ -73,7 +73,8 @@ public final class FlightRecorder {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         try {
             // jcmd reports some errors with exit code 0.
-            boolean refused = output.contains("Could not") || output.contains("Exception") || output.contains("not found");
+            boolean refused =
+                    output.contains("Could not") || output.contains("Exception") || output.contains("not found");
             if (process.waitFor() != 0 || refused) {
                 throw new IOException("cannot profile process " + pid + ": " + withoutTrace(output));
             }

@@ -130,7 +130,9 @@ class CompareEtcdTest {
             assertThat(row.requests()).as("%s", row).isPositive();
             assertThat(row.p50Micros()).isPositive().isLessThanOrEqualTo(row.p99Micros());
         } else {
-            assertThat(row.workload()).as("the only workload that older servers lack").isEqualTo("list-stream");
+            assertThat(row.workload())
+                    .as("the only workload that older servers lack")
+                    .isEqualTo("list-stream");
         }
     }
 }

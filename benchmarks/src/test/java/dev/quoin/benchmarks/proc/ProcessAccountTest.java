@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 class ProcessAccountTest {
     private static final long LARGE = 200 << 20;
 
-    private final ProcessUsage self =
-            new ProcessUsage(ProcessHandle.current().pid(), false);
+    private final ProcessUsage self = new ProcessUsage(ProcessHandle.current().pid(), false);
 
     @Test
     void reportsCpuTimeOfThisProcess() throws IOException {
@@ -55,8 +54,7 @@ class ProcessAccountTest {
         Process child = new ProcessBuilder("cat").start();
         try {
             long mine = self.memory().resident();
-            long both =
-                    new ProcessUsage(ProcessHandle.current().pid()).memory().resident();
+            long both = new ProcessUsage(ProcessHandle.current().pid()).memory().resident();
             assertThat(both).isNotEqualTo(mine);
             assertThat(new ProcessUsage(child.pid()).cpuNanosByThread()).containsOnlyKeys("cat");
         } finally {

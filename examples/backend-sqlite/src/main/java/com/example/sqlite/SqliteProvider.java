@@ -47,9 +47,6 @@ public final class SqliteProvider implements StorageBackendProvider {
     public StorageBackend open(ConfigValues config, StorageBackendContext context) {
         SqliteStore store = SqliteStore.open(context, (int) config.number("readers"));
         return new LayeredBackend(
-                "sqlite store " + context.directory(),
-                store,
-                context.tables().size(),
-                config.number("memtable-size"));
+                "sqlite store " + context.directory(), store, context.tables().size(), config.number("memtable-size"));
     }
 }

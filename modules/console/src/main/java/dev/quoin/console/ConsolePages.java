@@ -40,7 +40,8 @@ final class ConsolePages implements Pages {
             return ConsolePages::front;
         }
         if (path.equals(ROOT)) {
-            return (request, response) -> response.accept(Page.of(307, "text/plain", Map.of("Location", "console/"), ""));
+            return (request, response) ->
+                    response.accept(Page.of(307, "text/plain", Map.of("Location", "console/"), ""));
         }
         if (!path.startsWith(FOLDER)) {
             return null;

@@ -29,7 +29,11 @@ public final class ConsoleProvider implements PagesProvider {
     @Override
     public ConfigSpec configSpec() {
         return ConfigSpec.builder()
-                .bare(CONSOLE, ConfigType.FLAG, "false", "Serve a web console for the cluster and its keys at /console/.")
+                .bare(
+                        CONSOLE,
+                        ConfigType.FLAG,
+                        "false",
+                        "Serve a web console for the cluster and its keys at /console/.")
                 .build();
     }
 

@@ -31,7 +31,9 @@ final class NativeAccess {
         told = true;
         String missing = missing(ModuleLayer.boot(), USERS);
         if (!missing.isEmpty()) {
-            LOG.warn("start java with --enable-native-access={}, or a future Java version will refuse to run the node", missing);
+            LOG.warn(
+                    "start java with --enable-native-access={}, or a future Java version will refuse to run the node",
+                    missing);
         }
     }
 

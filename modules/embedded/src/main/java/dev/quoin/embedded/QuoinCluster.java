@@ -239,8 +239,8 @@ public final class QuoinCluster implements AutoCloseable {
      */
     public QuoinServer killLeader() {
         if (members.size() < 3) {
-            throw new IllegalStateException(
-                    "no other member can become leader in a cluster of " + members.size() + ": kill the member instead");
+            throw new IllegalStateException("no other member can become leader in a cluster of " + members.size()
+                    + ": kill the member instead");
         }
         QuoinServer leader = leader();
         leader.kill();

@@ -73,7 +73,8 @@ class ClosedClustersTest {
         try (QuoinCluster cluster = QuoinCluster.builder().start();
                 HttpClient http = HttpClient.newHttpClient()) {
             for (QuoinServer member : cluster.members()) {
-                assertThat(new JsonTestClient(http).put(member.clientUrl(), "k", "v")).isEqualTo(200);
+                assertThat(new JsonTestClient(http).put(member.clientUrl(), "k", "v"))
+                        .isEqualTo(200);
                 folders.add(member.dataFolder());
                 members.add(new WeakReference<>(member));
             }

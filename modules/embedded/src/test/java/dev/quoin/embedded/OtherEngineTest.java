@@ -42,7 +42,8 @@ class OtherEngineTest {
                 .start()) {
             int before = Integer.parseInt(value) - 1;
             assertThat(client.get(server.clientUrl(), "k")).isEqualTo(before == 0 ? "" : "" + before);
-            String put = "{\"key\":\"" + JsonTestClient.base64("k") + "\",\"value\":\"" + JsonTestClient.base64(value) + "\"}";
+            String put = "{\"key\":\"" + JsonTestClient.base64("k") + "\",\"value\":\"" + JsonTestClient.base64(value)
+                    + "\"}";
             assertThat(client.post(server.clientUrl(), "/v3/kv/put", put).body())
                     .contains("\"revision\":\"" + (before + 2) + "\"");
         }

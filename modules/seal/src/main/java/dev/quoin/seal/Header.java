@@ -49,7 +49,8 @@ record Header(String keyId, String owner, byte[] wrapped) {
             int magic = bytes.getInt();
             int version = bytes.getShort();
             if (magic == MAGIC && version > VERSION) {
-                throw new IOException(file + " is encrypted in format " + version + ", but this version supports format " + VERSION);
+                throw new IOException(
+                        file + " is encrypted in format " + version + ", but this version supports format " + VERSION);
             }
             byte[][] fields = new byte[3][];
             for (int i = 0; i < fields.length; i++) {

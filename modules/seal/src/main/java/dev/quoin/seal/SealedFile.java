@@ -66,7 +66,8 @@ public final class SealedFile implements DiskFile {
         int version = head.getInt(Long.BYTES);
         int length = head.getInt(Long.BYTES + Integer.BYTES);
         if (version != VERSION) {
-            throw new IOException(path + " is encrypted in format " + version + ", but this version supports format " + VERSION);
+            throw new IOException(
+                    path + " is encrypted in format " + version + ", but this version supports format " + VERSION);
         }
         if (length < 0 || length > MAX_HEADER_BYTES) {
             throw new IOException(path + " is damaged: its header has " + length + " bytes");

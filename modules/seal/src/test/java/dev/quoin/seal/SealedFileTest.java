@@ -119,7 +119,8 @@ class SealedFileTest {
                 .hasMessage("/backups/file is damaged: encrypted block 2 failed authentication");
         byte[] swapped = sealed.clone();
         System.arraycopy(sealed, begin + BLOCK, swapped, begin + 2 * BLOCK, BLOCK);
-        assertThatThrownBy(() -> readAll(open(swapped))).hasMessageContaining("encrypted block 2 failed authentication");
+        assertThatThrownBy(() -> readAll(open(swapped)))
+                .hasMessageContaining("encrypted block 2 failed authentication");
         assertThatThrownBy(() -> open(Arrays.copyOf(sealed, begin + 3 * BLOCK)))
                 .hasMessage("/backups/file is truncated: encrypted block 3 is missing");
         assertThatThrownBy(() -> open(Arrays.copyOf(sealed, begin + 3 * BLOCK + 400)))

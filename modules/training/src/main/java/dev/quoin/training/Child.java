@@ -15,7 +15,8 @@ record Child(String name, Process process, Path log) {
 
     /** Waits for a condition. Fails if the process exits or the wait times out. */
     void await(String action, PollingWait.Condition condition) throws IOException {
-        if (!PollingWait.await(PollingWait.LIMIT, () -> !process.isAlive() || condition.holds()) || !process.isAlive()) {
+        if (!PollingWait.await(PollingWait.LIMIT, () -> !process.isAlive() || condition.holds())
+                || !process.isAlive()) {
             throw failure("did not " + action);
         }
     }

@@ -20,7 +20,6 @@ public interface PagesProvider extends ClientTransportProvider {
     /** Always throws, because pages have no listener of their own. */
     @Override
     default ClientTransport open(ConfigValues config, ClientTransportContext context) {
-        throw new ConfigException(
-                "--transport=" + name() + " needs an HTTP transport: add http to --transport");
+        throw new ConfigException("--transport=" + name() + " needs an HTTP transport: add http to --transport");
     }
 }

@@ -55,10 +55,10 @@ public final class TlsAuthProvider implements AuthProvider {
             throw new ConfigException("--tls-reload-interval must be at least 10ms");
         }
         try {
-            MaterialSource forClients =
-                    source("client", withAutoTls(clients, "auto-tls", context.clientUrls(), config, context), rules, context);
-            MaterialSource forPeers =
-                    source("peer", withAutoTls(peers, "peer-auto-tls", context.peerUrls(), config, context), rules, context);
+            MaterialSource forClients = source(
+                    "client", withAutoTls(clients, "auto-tls", context.clientUrls(), config, context), rules, context);
+            MaterialSource forPeers = source(
+                    "peer", withAutoTls(peers, "peer-auto-tls", context.peerUrls(), config, context), rules, context);
             return new TlsAuthenticator(forClients, forPeers, clients, peers, context.host(), interval);
         } catch (BadFileException e) {
             throw new ConfigException(e.getMessage());

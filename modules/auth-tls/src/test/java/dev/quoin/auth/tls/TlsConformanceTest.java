@@ -92,17 +92,20 @@ final class TlsConformanceTest extends AuthProviderConformance {
         Files.writeString(directory.resolve("old.crt"), Authority.expired("old").pem());
         Files.writeString(directory.resolve("text"), "not a certificate\n");
         Map<Map<String, String>, String> mistakes = new LinkedHashMap<>();
-        mistakes.put(with(good, "cert-file", directory + "/none.crt"), directory + "/none.crt (--cert-file): no such file");
+        mistakes.put(
+                with(good, "cert-file", directory + "/none.crt"), directory + "/none.crt (--cert-file): no such file");
         mistakes.put(with(good, "cert-file", directory.toString()), directory + " (--cert-file): is a directory");
         mistakes.put(
-                with(good, "cert-file", directory + "/text"), directory + "/text (--cert-file): tls: failed to find any PEM");
+                with(good, "cert-file", directory + "/text"),
+                directory + "/text (--cert-file): tls: failed to find any PEM");
         mistakes.put(
                 with(good, "cert-file", directory + "/server.key"),
                 "/server.key (--cert-file): tls: failed to find \"CERTIFICATE\" PEM block");
         mistakes.put(
                 with(good, "key-file", directory + "/other.key"),
                 "/other.key (--key-file): tls: private key does not match public key");
-        mistakes.put(with(good, "key-file", directory + "/ca.crt"), "/ca.crt (--key-file): tls: failed to find PEM block");
+        mistakes.put(
+                with(good, "key-file", directory + "/ca.crt"), "/ca.crt (--key-file): tls: failed to find PEM block");
         for (String kind : List.of("Ed448", "DSA")) {
             other(kind).write(directory, kind);
             Map<String, String> unusable = with(good, "cert-file", directory + "/" + kind + ".crt");

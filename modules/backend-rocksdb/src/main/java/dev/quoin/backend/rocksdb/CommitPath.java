@@ -25,7 +25,12 @@ final class CommitPath {
 
     /** Creates the commit path. {@code flush} must make all committed writes durable. */
     CommitPath(
-            RocksdbStore store, StoreLife lifecycle, Snapshots snapshots, DiskSpaceGuard diskSpace, Runnable flush, NativeObjects natives) {
+            RocksdbStore store,
+            StoreLife lifecycle,
+            Snapshots snapshots,
+            DiskSpaceGuard diskSpace,
+            Runnable flush,
+            NativeObjects natives) {
         this.diskSpace = diskSpace;
         this.flush = flush;
         this.store = store;

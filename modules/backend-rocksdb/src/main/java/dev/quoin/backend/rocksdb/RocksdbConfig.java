@@ -75,7 +75,11 @@ record RocksdbConfig(
                     "Size from which superseded values go to separate files (blobs), which compaction does"
                             + " not copy.",
                     ConfigRange.between("1B", "1GiB"))
-            .choice("compression", "lz4", List.of("none", "lz4", "zstd", "snappy"), "Compression algorithm for data blocks.")
+            .choice(
+                    "compression",
+                    "lz4",
+                    List.of("none", "lz4", "zstd", "snappy"),
+                    "Compression algorithm for data blocks.")
             .key(
                     "bloom-bits",
                     ConfigType.DECIMAL,
@@ -138,7 +142,8 @@ record RocksdbConfig(
                 values.optionalText("native-library-dir"));
         if (config.memtableTotalSize > config.blockCacheSize) {
             throw new ConfigException("--rocksdb-memtable-total-size " + config.memtableTotalSize
-                    + " is larger than --rocksdb-block-cache-size " + config.blockCacheSize + ", which must include it");
+                    + " is larger than --rocksdb-block-cache-size " + config.blockCacheSize
+                    + ", which must include it");
         }
         return config;
     }

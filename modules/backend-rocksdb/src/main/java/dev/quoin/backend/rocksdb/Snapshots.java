@@ -27,6 +27,7 @@ final class Snapshots {
         // This store never deletes ranges, so cursors can skip the check for range tombstones.
         @SuppressWarnings("deprecation") // the option has no replacement
         final ReadOptions options = new ReadOptions().setIgnoreRangeDeletions(true);
+
         private final @Nullable Snapshot snapshot;
         private int users = 1;
 

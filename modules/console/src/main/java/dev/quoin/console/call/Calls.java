@@ -100,7 +100,8 @@ public final class Calls {
                 return;
             }
             if (streams.size() >= MAX_STREAMS) {
-                response.accept(ConsoleResponses.failure(StatusCode.RESOURCE_EXHAUSTED, "too many open console streams"));
+                response.accept(
+                        ConsoleResponses.failure(StatusCode.RESOURCE_EXHAUSTED, "too many open console streams"));
                 return;
             }
             byte[] secret = new byte[NUMBER_BYTES];

@@ -28,8 +28,6 @@ public interface ApplyListener {
     /** Called on the apply thread after a snapshot has replaced the state. */
     void stateReplaced();
 
-    /**
-     * Called when this member learns a term's leader; {@code leaderId} is 0 for none. Calls are serial and ordered.
-     */
+    /** Called when this member learns a term's leader; {@code leaderId} is 0 for none. Calls are serial and ordered. */
     void leaderChanged(long term, long leaderId);
 }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The data directory IDs of the members, by member ID. etcd has no such IDs, so an export stores them in a
- * row that etcd ignores. The members then still recognize each other after the directory is imported again.
+ * The data directory IDs of the members, by member ID. etcd has no such IDs, so an export stores them in a row that
+ * etcd ignores. The members then still recognize each other after the directory is imported again.
  */
 final class DirectoryIds {
     private static final int PAIR = 2 * Long.BYTES;

@@ -88,8 +88,9 @@ public final class EtcdExport {
 
     private void database(Path file, Progress progress) throws IOException {
         byte[] directoryIds = DirectoryIds.row(view.backend(), owner.identity().memberId(), owner.directoryId());
-        try (BboltStream stream = new BboltStream(
-                        new EtcdView(view, position, version).directoryIds(directoryIds).buckets());
+        try (BboltStream stream = new BboltStream(new EtcdView(view, position, version)
+                        .directoryIds(directoryIds)
+                        .buckets());
                 FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             long written = 0;
             for (ByteBuffer chunk = stream.next(); chunk != null; chunk = stream.next()) {

@@ -189,7 +189,8 @@ public final class Restorer {
         EtcdMembers stored = new EtcdMembers(file);
         Membership known = target.configuration();
         Membership configuration = known == null ? stored.configuration() : known;
-        file.directoryIds().forEach((id, directoryId) -> ClusterTable.directoryId(loader.rows(2 * Long.BYTES), id, directoryId));
+        file.directoryIds()
+                .forEach((id, directoryId) -> ClusterTable.directoryId(loader.rows(2 * Long.BYTES), id, directoryId));
         stored.removed(configuration).forEach(id -> ClusterTable.remove(loader.rows(Long.BYTES), id));
         file.rows(EtcdBuckets.CLUSTER, this::downgrade);
         write(stored.members(configuration), configuration);

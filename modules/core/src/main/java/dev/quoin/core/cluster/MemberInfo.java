@@ -12,7 +12,8 @@ import java.util.List;
  * @param apiVersion the etcd version whose API the member serves, such as {@code 3.7.1}
  * @param directoryId the data directory ID, which distinguishes directories with the same member ID; 0 if there is none
  */
-public record MemberInfo(MemberIdentity identity, String name, List<String> clientUrls, String apiVersion, long directoryId) {
+public record MemberInfo(
+        MemberIdentity identity, String name, List<String> clientUrls, String apiVersion, long directoryId) {
     /** Copies the URLs. */
     public MemberInfo {
         clientUrls = List.copyOf(clientUrls);

@@ -58,8 +58,7 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
      */
     public @Nullable String incompatibility(String apiVersion) {
         if (etcd && !server.matches(SUPPORTED_ETCD_VERSIONS)) {
-            return "a member runs etcd " + server
-                    + ": only 3.5, 3.6 and 3.7 can share a cluster with Quoin";
+            return "a member runs etcd " + server + ": only 3.5, 3.6 and 3.7 can share a cluster with Quoin";
         }
         if (!cluster.equals(NOT_DECIDED) && ClusterVersion.isAbove(cluster, apiVersion)) {
             return "the cluster has version " + cluster + ", and this member serves " + apiVersion + " only";
@@ -84,7 +83,8 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
     /** Decodes a member's response. Returns null if it is malformed. */
     public static @Nullable MemberVersion read(byte[] json) {
         try {
-            JsonObject reported = JsonParser.parseString(new String(json, UTF_8)).getAsJsonObject();
+            JsonObject reported =
+                    JsonParser.parseString(new String(json, UTF_8)).getAsJsonObject();
             JsonElement server = reported.get("etcdserver");
             JsonElement cluster = reported.get("etcdcluster");
             if (server == null) {

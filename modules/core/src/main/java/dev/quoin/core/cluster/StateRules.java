@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * rules. That entry sets the cluster version and has a field that etcd's message lacks; etcd ignores the field and
  * keeps its own rules.
  *
- * <p>Under {@link #ETCD_RULES}, membership changes use etcd's format ({@link ChangeContext}), a simple token contains the
- * index of the entry before the login, and members compare the hash computed at a compaction.
+ * <p>Under {@link #ETCD_RULES}, membership changes use etcd's format ({@link ChangeContext}), a simple token contains
+ * the index of the entry before the login, and members compare the hash computed at a compaction.
  *
  * <p>Written by the apply thread; read by any thread.
  */

@@ -24,9 +24,7 @@ import dev.quoin.protocol.rpc.TxnResponse;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/**
- * The Election service. The oldest candidate is the leader while its key exists with the same create revision.
- */
+/** The Election service. The oldest candidate is the leader while its key exists with the same create revision. */
 public final class ElectionService {
     private final Contenders contenders;
     private final LocalApi api;
@@ -152,7 +150,8 @@ public final class ElectionService {
                 .addCompare(Requests.createdAt(leader.getKey(), leader.getRev()))
                 .addSuccess(Requests.op(Requests.delete(leader.getKey())))
                 .build();
-        api.invoke(call, EtcdMethods.KV_TXN, removal, TxnResponse.parser(), removed -> then.accept(removed.getHeader()));
+        api.invoke(
+                call, EtcdMethods.KV_TXN, removal, TxnResponse.parser(), removed -> then.accept(removed.getHeader()));
     }
 
     private static IllegalArgumentException noLeaderField() {

@@ -57,7 +57,8 @@ public final class HashKeeper implements AutoCloseable {
     public void respond(PeerHub peers) {
         peers.respond(
                 RPC_METHOD,
-                (request, respond) -> respond.done(query(HashPoint.decode(request)).encode()));
+                (request, respond) ->
+                        respond.done(query(HashPoint.decode(request)).encode()));
     }
 
     /**

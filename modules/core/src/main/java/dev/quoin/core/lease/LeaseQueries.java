@@ -79,7 +79,8 @@ public final class LeaseQueries {
     private void renewForPeer(byte[] message, Completion<byte[]> respond) {
         try {
             LeaseKeepAliveRequest request = LeaseKeepAliveRequest.parseFrom(message);
-            Completion<LeaseKeepAliveResponse> reply = replying(respond, renewed -> respond.done(renewed.toByteArray()));
+            Completion<LeaseKeepAliveResponse> reply =
+                    replying(respond, renewed -> respond.done(renewed.toByteArray()));
             asLeader(barrierFor(request), reply, done -> renewHere(request, done));
         } catch (InvalidProtocolBufferException e) {
             respond.failed(undecodable(e));
@@ -129,7 +130,8 @@ public final class LeaseQueries {
                 LeaseTimeToLiveRequest.newBuilder().setID(id).build();
         leader.query(
                 call,
-                new LeaderDispatcher.LeaderRpc<>(TIME_TO_LIVE, request::toByteArray, LeaseTimeToLiveResponse::parseFrom),
+                new LeaderDispatcher.LeaderRpc<>(
+                        TIME_TO_LIVE, request::toByteArray, LeaseTimeToLiveResponse::parseFrom),
                 done -> reads.begin(call, () -> stillLeading(here -> here.done(localTimeToLive(id)), done)),
                 respond -> onResult.accept(respond.toBuilder()
                         .setHeader(headers.message(store.revision()))

@@ -126,7 +126,8 @@ public final class Lessor implements AutoCloseable {
     private void awaitBarrier(long started) {
         if (isCurrent(started)) {
             // Retry after any error: an engine that is still starting reports STOPPED. Closing drops the timer.
-            barrier.await(() -> takeOver(started), error -> agent.schedule(LeaseTiming.TICK, () -> awaitBarrier(started)));
+            barrier.await(
+                    () -> takeOver(started), error -> agent.schedule(LeaseTiming.TICK, () -> awaitBarrier(started)));
         }
     }
 

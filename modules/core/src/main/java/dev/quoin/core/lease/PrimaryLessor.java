@@ -197,7 +197,9 @@ final class PrimaryLessor {
         long now = now();
         List<LeaseProposals.Expired> ended = new ArrayList<>();
         int examined = 0;
-        while (isDue(now) && revokedBefore + ended.size() < LeaseTiming.REVOKES_PER_TICK && examined++ < LEASES_PER_STEP) {
+        while (isDue(now)
+                && revokedBefore + ended.size() < LeaseTiming.REVOKES_PER_TICK
+                && examined++ < LEASES_PER_STEP) {
             TimedLease lease = queue.remove();
             if (end(lease, now)) {
                 ended.add(new LeaseProposals.Expired(lease.id, () -> isLive(lease) && lease.end(now())));

@@ -1,8 +1,8 @@
 package dev.quoin.core.node;
 
 import dev.quoin.api.host.Host;
-import dev.quoin.core.auth.identity.PendingLogins;
 import dev.quoin.core.auth.identity.Authentication;
+import dev.quoin.core.auth.identity.PendingLogins;
 import dev.quoin.core.auth.password.Passwords;
 import dev.quoin.core.auth.state.LiveRules;
 import dev.quoin.core.auth.token.Tokens;
@@ -37,6 +37,9 @@ final class AuthParts {
         authentication = new Authentication(rules, tokens);
         // Under etcd's rules, a token holds the index of the entry before its login, so it is valid one entry later.
         arriving = parts.add(new PendingLogins(
-                authentication, () -> backend.appliedIndex() - (stateRules.isEtcdCompatible() ? 1 : 0), host, timeout.toNanos()));
+                authentication,
+                () -> backend.appliedIndex() - (stateRules.isEtcdCompatible() ? 1 : 0),
+                host,
+                timeout.toNanos()));
     }
 }

@@ -23,9 +23,9 @@ import dev.quoin.core.server.ApiMeters;
 import dev.quoin.core.server.ApiMethods;
 import dev.quoin.core.server.AuthService;
 import dev.quoin.core.server.Authorizer;
+import dev.quoin.core.server.CallAdmission;
 import dev.quoin.core.server.CallObservers;
 import dev.quoin.core.server.ClusterService;
-import dev.quoin.core.server.CallAdmission;
 import dev.quoin.core.server.FullScanTimes;
 import dev.quoin.core.server.HashService;
 import dev.quoin.core.server.HealthService;
@@ -170,8 +170,8 @@ final class Services {
 
     private void users() {
         AuthParts auth = storage.auth;
-        LoginHandler logIns =
-                new LoginHandler(storage.store, log.reads, auth.authentication, auth.tokens, auth.passwords, log.proposer);
+        LoginHandler logIns = new LoginHandler(
+                storage.store, log.reads, auth.authentication, auth.tokens, auth.passwords, log.proposer);
         new AuthService(log.proposer, auth.passwords, logIns).register(methods);
     }
 

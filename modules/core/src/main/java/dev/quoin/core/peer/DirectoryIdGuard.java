@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects members that have lost or replaced their data directory. Each directory gets an ID when it is
- * created. A member without its data has forgotten its vote and the entries that it acknowledged, so its messages must
- * be dropped and it must exit. Each message starts with the sender's directory ID and the ID that the sender has on
- * record for the receiver. Thread-safe.
+ * Detects members that have lost or replaced their data directory. Each directory gets an ID when it is created. A
+ * member without its data has forgotten its vote and the entries that it acknowledged, so its messages must be dropped
+ * and it must exit. Each message starts with the sender's directory ID and the ID that the sender has on record for the
+ * receiver. Thread-safe.
  */
 public final class DirectoryIdGuard {
     /** An instance without stored IDs, which accepts every sender. */

@@ -60,8 +60,7 @@ public final class EtcdPages implements Pages {
                         .setID(Long.parseUnsignedLong(id))
                         .build()
                         .toByteArray();
-                hub.callLocally(
-                        "member-promote", rpc, replying(reply, verdict -> promoted(verdict, request, reply)));
+                hub.callLocally("member-promote", rpc, replying(reply, verdict -> promoted(verdict, request, reply)));
             } catch (NumberFormatException e) {
                 reply.accept(Page.error(404, "member " + id + " not found in cluster"));
             }

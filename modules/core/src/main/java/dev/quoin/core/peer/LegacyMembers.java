@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Translates messages for members of an early Quoin version, to allow a rolling upgrade. Their messages have no data
  * directory IDs, and two {@code raft} message types lack their last field, which is taken as 0. A member counts as
- * early from its first such message until its connection is lost, because it may return upgraded. docs/internals/formats.md
- * describes the format. Thread-safe.
+ * early from its first such message until its connection is lost, because it may return upgraded.
+ * docs/internals/formats.md describes the format. Thread-safe.
  */
 final class LegacyMembers {
     private static final byte VERSION = 1;

@@ -23,7 +23,8 @@ public final class VersionRpc {
     public static void respond(PeerHub hub, Store store, String apiVersion) {
         hub.respond(METHOD, (request, respond) -> {
             try (StoreView view = store.openView()) {
-                respond.done(MemberVersion.own(view.backend(), apiVersion).json().getBytes(UTF_8));
+                respond.done(
+                        MemberVersion.own(view.backend(), apiVersion).json().getBytes(UTF_8));
             }
         });
     }

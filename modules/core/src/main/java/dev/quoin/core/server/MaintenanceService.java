@@ -57,7 +57,11 @@ public final class MaintenanceService {
     }
 
     public void register(
-            ApiMethods methods, Compactor compactor, Defragmenter defragmenter, PeriodicMaintenance maintenance, LeadershipTransfers moves) {
+            ApiMethods methods,
+            Compactor compactor,
+            Defragmenter defragmenter,
+            PeriodicMaintenance maintenance,
+            LeadershipTransfers moves) {
         // Defragment waits for earlier compactions, so that their space is reclaimed too. As in etcd, the response has
         // no header.
         methods.unary(
@@ -65,7 +69,8 @@ public final class MaintenanceService {
                 (call, caller, request) -> compactor.whenRemoved(
                         state.store().compacted(),
                         () -> defragmenter.defragment(call, DefragmentResponse::getDefaultInstance)));
-        methods.unary(EtcdMethods.MAINTENANCE_ALARM, (call, caller, request) -> alarm(call, caller, request, maintenance));
+        methods.unary(
+                EtcdMethods.MAINTENANCE_ALARM, (call, caller, request) -> alarm(call, caller, request, maintenance));
         methods.streaming(EtcdMethods.MAINTENANCE_SNAPSHOT, this::snapshot);
         new Downgrades(state, proposer).register(methods);
         methods.unary(EtcdMethods.MAINTENANCE_MOVE_LEADER, (call, caller, request) -> moveLeader(call, request, moves));

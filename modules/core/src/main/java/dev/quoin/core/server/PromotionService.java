@@ -14,8 +14,8 @@ import dev.quoin.core.caller.Caller;
 import dev.quoin.core.cluster.ChangeContext;
 import dev.quoin.core.peer.ClientToken;
 import dev.quoin.core.peer.LeaderCalls;
-import dev.quoin.core.peer.LeaderVerdict;
 import dev.quoin.core.peer.LeaderDispatcher;
+import dev.quoin.core.peer.LeaderVerdict;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.read.LocalState;
@@ -43,7 +43,8 @@ public final class PromotionService {
             LocalState state, LinearizableReads reads, MemberControl control, LeaderCalls leader, Meters meters) {
         this.reads = reads;
         this.control = control;
-        this.leader = new LeaderDispatcher(leader, () -> control.consensus().status().leader());
+        this.leader =
+                new LeaderDispatcher(leader, () -> control.consensus().status().leader());
         this.responses = new MemberResponses(state);
         // Registered as gauges, because the library requires counter names to end in _total.
         meters.gauge(

@@ -68,8 +68,7 @@ public final class ReflectionService {
                         null,
                         "extension of " + request.getFileContainingExtension().getContainingType());
             case ALL_EXTENSION_NUMBERS_OF_TYPE -> extensions(reply, request.getAllExtensionNumbersOfType());
-            case MESSAGEREQUEST_NOT_SET ->
-                error(reply, StatusCode.INVALID_ARGUMENT, "the reflection request is empty");
+            case MESSAGEREQUEST_NOT_SET -> error(reply, StatusCode.INVALID_ARGUMENT, "the reflection request is empty");
         };
     }
 

@@ -1,8 +1,8 @@
 package dev.quoin.core.snapshot;
 
 /**
- * The snapshot stream format, as described in {@code docs/internals/formats.md}: a header, the rows of each table, and a trailer
- * with a checksum. Numbers are big-endian.
+ * The snapshot stream format, as described in {@code docs/internals/formats.md}: a header, the rows of each table, and
+ * a trailer with a checksum. Numbers are big-endian.
  */
 final class SnapshotFormat {
     /** The first four bytes: {@code QNSS}. */

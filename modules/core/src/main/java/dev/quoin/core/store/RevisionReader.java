@@ -67,7 +67,8 @@ public final class RevisionReader implements AutoCloseable {
             on = rows.next();
         }
         found.sort(Comparator.comparingInt(OrderedEvent::sub));
-        return new RevisionEvents(revision, found.stream().map(OrderedEvent::event).toList());
+        return new RevisionEvents(
+                revision, found.stream().map(OrderedEvent::event).toList());
     }
 
     /** Adds the event of a change, and returns its size in memory. */

@@ -99,9 +99,7 @@ public class StoreView implements AutoCloseable {
         return past(key, atRevision);
     }
 
-    /**
-     * Returns the version of a key that was written at exactly this revision. Unlike {@link #at}, needs no cursor.
-     */
+    /** Returns the version of a key that was written at exactly this revision. Unlike {@link #at}, needs no cursor. */
     public @Nullable ByteBuffer madeAt(byte[] key, long modRevision) {
         ByteBuffer head = headRow(key);
         return head != null && probe.read(head).modRevision() == modRevision

@@ -111,7 +111,9 @@ public final class PeriodicMaintenance {
     private void publishIfNeeded() {
         try (StoreView view = store.openView()) {
             Member self = ClusterTable.member(view.backend(), info.id());
-            published = self != null && isKnownAs(self) && ClusterTable.directoryId(view.backend(), info.id()) == info.directoryId();
+            published = self != null
+                    && isKnownAs(self)
+                    && ClusterTable.directoryId(view.backend(), info.id()) == info.directoryId();
 
             if (self != null && !published) {
                 publish();

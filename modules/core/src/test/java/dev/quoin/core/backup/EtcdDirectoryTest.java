@@ -215,7 +215,8 @@ class EtcdDirectoryTest {
             try (ReadView view = store.openView()) {
                 return List.of(
                         ClusterTable.directoryId(view, MEMBER),
-                        DirectoryIdField.of(InternalRaftRequest.parseFrom(entry.data()).getClusterMemberAttrSet()));
+                        DirectoryIdField.of(
+                                InternalRaftRequest.parseFrom(entry.data()).getClusterMemberAttrSet()));
             }
         }
     }

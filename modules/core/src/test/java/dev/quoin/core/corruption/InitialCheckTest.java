@@ -114,7 +114,14 @@ class InitialCheckTest {
         }
 
         void check(Consumer<Optional<String>> done) {
-            new InitialCheck(host, store, peers, hashes, id, TIMEOUT, failure -> done.accept(Optional.ofNullable(failure)))
+            new InitialCheck(
+                            host,
+                            store,
+                            peers,
+                            hashes,
+                            id,
+                            TIMEOUT,
+                            failure -> done.accept(Optional.ofNullable(failure)))
                     .begin();
         }
 

@@ -74,7 +74,8 @@ class TakeOverTest {
             host.simulation().runFor(Duration.ofSeconds(1));
             assertThat(revocations.count - before).isLessThanOrEqualTo(ExpirySpreader.FEW);
         }
-        assertThat(revocations.count).isBetween((seconds - 2) * ExpirySpreader.MAX_PER_SECOND, seconds * ExpirySpreader.FEW);
+        assertThat(revocations.count)
+                .isBetween((seconds - 2) * ExpirySpreader.MAX_PER_SECOND, seconds * ExpirySpreader.FEW);
     }
 
     @Test

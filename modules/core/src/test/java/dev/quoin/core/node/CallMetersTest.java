@@ -21,7 +21,8 @@ class CallMetersTest {
     void countsCallsByOutcome() {
         try (NodeFixture fixture = new NodeFixture()) {
             fixture.node.calls().register();
-            fixture.callSuccessfully(EtcdMethods.KV_PUT, PutRequest.newBuilder().setKey(KEY).build());
+            fixture.callSuccessfully(
+                    EtcdMethods.KV_PUT, PutRequest.newBuilder().setKey(KEY).build());
             fixture.call(EtcdMethods.KV_PUT, PutRequest.getDefaultInstance());
             assertThat(value(fixture, "grpc_server_started_total{" + PUT)).isEqualTo(2);
             assertThat(value(fixture, "grpc_server_msg_sent_total{" + PUT)).isEqualTo(1);

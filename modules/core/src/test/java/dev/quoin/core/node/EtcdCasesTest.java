@@ -192,8 +192,8 @@ class EtcdCasesTest {
     }
 
     private long put(String key, String value) throws Exception {
-        return PutResponse.parseFrom(
-                        fixture.callSuccessfully(EtcdMethods.KV_PUT, putOp(key, value).getRequestPut()))
+        return PutResponse.parseFrom(fixture.callSuccessfully(
+                        EtcdMethods.KV_PUT, putOp(key, value).getRequestPut()))
                 .getHeader()
                 .getRevision();
     }

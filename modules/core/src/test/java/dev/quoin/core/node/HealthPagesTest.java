@@ -29,8 +29,7 @@ class HealthPagesTest {
     void reportsHealthyMember() {
         assertThat(get("/health", Map.of())).isEqualTo("200 {\"health\":\"true\",\"reason\":\"\"}");
         assertThat(get("/livez", Map.of())).isEqualTo("200 ok\n");
-        assertThat(get("/readyz", Map.of("verbose", List.of(""))))
-                .isEqualTo("""
+        assertThat(get("/readyz", Map.of("verbose", List.of("")))).isEqualTo("""
                         200 [+]data_corruption ok
                         [+]serializable_read ok
                         [+]linearizable_read ok

@@ -54,8 +54,8 @@ class LeaseEndTest {
             while (poll(fixture).getTTL() >= 0) {
                 fixture.host.simulation().runFor(Duration.ofMillis(1));
             }
-            assertThat(LeaseLeasesResponse.parseFrom(
-                                    fixture.callSuccessfully(EtcdMethods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance()))
+            assertThat(LeaseLeasesResponse.parseFrom(fixture.callSuccessfully(
+                                    EtcdMethods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance()))
                             .getLeasesList())
                     .isEmpty();
         }

@@ -162,7 +162,8 @@ class WriteAdmissionTest {
     private long count(String key) throws Exception {
         RangeRequest get =
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
-        return RangeResponse.parseFrom(fixture.callSuccessfully(EtcdMethods.KV_RANGE, get)).getCount();
+        return RangeResponse.parseFrom(fixture.callSuccessfully(EtcdMethods.KV_RANGE, get))
+                .getCount();
     }
 
     private List<RecordedCall> largePuts(int count) {

@@ -104,7 +104,9 @@ final class ModelWatch {
         long last = unfinished.getLast().getKv().getModRevision();
         List<Event> expected = missing(last);
         forgivePrevious(expected, compacted);
-        assertThat(unfinished).as("the next events, in order and in complete revisions").isEqualTo(expected);
+        assertThat(unfinished)
+                .as("the next events, in order and in complete revisions")
+                .isEqualTo(expected);
         unfinished.clear();
         next = last + 1;
         reportedRevision = Math.max(reportedRevision, response.getHeader().getRevision());

@@ -118,8 +118,8 @@ public final class Client implements AutoCloseable {
     }
 
     /** Calls a server-streaming method. */
-    public <R extends Message> ResponseStream<R> stream(EtcdMethods method, Message request, Class<R> response, Deadline limit)
-            throws RpcException {
+    public <R extends Message> ResponseStream<R> stream(
+            EtcdMethods method, Message request, Class<R> response, Deadline limit) throws RpcException {
         logIn(limit);
         return new ResponseStream<>(
                 ClientCalls.blockingServerStreamingCall(

@@ -75,7 +75,8 @@ public final class ConfigReader {
     }
 
     private static Credentials credentials(Flags flags) {
-        return resolveCredentials(flags.text("user"), flags.text("password"), flags.text("auth-jwt-token"), "Password: ");
+        return resolveCredentials(
+                flags.text("user"), flags.text("password"), flags.text("auth-jwt-token"), "Password: ");
     }
 
     /** Builds credentials from a token or from {@code name[:password]}, and prompts for a missing password. */

@@ -49,8 +49,8 @@ public final class Environment {
                                 + "(either unset environment variable or disable flag)): " + variable);
             }
             if (!arguments.flags().offer(flag.name(), value)) {
-                System.err.println(
-                        "Warning: " + variable + " is ignored: " + value + " is not a valid value for --" + flag.name());
+                System.err.println("Warning: " + variable + " is ignored: " + value + " is not a valid value for --"
+                        + flag.name());
             }
         }
         for (Map.Entry<String, String> each : System.getenv().entrySet()) {

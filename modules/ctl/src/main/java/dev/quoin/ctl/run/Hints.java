@@ -14,11 +14,14 @@ import java.util.Map;
 final class Hints {
     private static final int PROBE_MILLIS = 200;
     private static final Map<EtcdError, String> ADVICE = Map.ofEntries(
-            Map.entry(EtcdError.USER_EMPTY, "The cluster requires authentication: add --user NAME, or choose a context."),
+            Map.entry(
+                    EtcdError.USER_EMPTY, "The cluster requires authentication: add --user NAME, or choose a context."),
             Map.entry(EtcdError.PERMISSION_DENIED, "Check the user's permissions with user get and role get."),
             Map.entry(EtcdError.AUTH_FAILED, "Check --user and --password; a user name must not contain a colon."),
             Map.entry(EtcdError.COMPACTED, "This revision was compacted: omit --rev, or use a later revision."),
-            Map.entry(EtcdError.FUTURE_REV, "This revision does not exist yet: get -w fields prints the current revision."),
+            Map.entry(
+                    EtcdError.FUTURE_REV,
+                    "This revision does not exist yet: get -w fields prints the current revision."),
             Map.entry(EtcdError.NO_SPACE, "Free space with compaction, del and defrag, then alarm disarm."),
             Map.entry(EtcdError.LEASE_NOT_FOUND, "lease list prints the existing leases."),
             Map.entry(EtcdError.MEMBER_NOT_FOUND, "member list prints the member IDs."),
@@ -26,8 +29,8 @@ final class Hints {
             Map.entry(EtcdError.ROLE_NOT_FOUND, "role list prints the existing roles."),
             Map.entry(EtcdError.USER_NOT_FOUND, "user list prints the existing users."),
             Map.entry(
-                    EtcdError.NO_LEADER, "A majority of the members must be running and "
-                            + "connected: see endpoint health --cluster."));
+                    EtcdError.NO_LEADER,
+                    "A majority of the members must be running and " + "connected: see endpoint health --cluster."));
 
     private Hints() {}
 

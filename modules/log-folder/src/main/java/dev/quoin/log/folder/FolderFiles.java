@@ -32,7 +32,10 @@ final class FolderFiles implements AutoCloseable {
         this.lock = LOCKS.computeIfAbsent(directory, path -> new ReentrantLock());
         this.segments = new Segments(directory);
         this.head = FileChannel.open(
-                directory.resolve("head"), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                directory.resolve("head"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE);
     }
 
     /** An update of the head, which runs under the append lock. */
@@ -44,8 +47,8 @@ final class FolderFiles implements AutoCloseable {
         lock.lock();
         // Closing any channel to a file releases the process's lock on it, so only the holder of the in-process lock
         // may open this file.
-        try (FileChannel file =
-                        FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try (FileChannel file = FileChannel.open(
+                        directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock held = file.lock()) {
             Head next = change.make(Head.read(head));
             next.write(head);

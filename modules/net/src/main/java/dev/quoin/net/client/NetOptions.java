@@ -79,11 +79,7 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
                         "0",
                         "Number of client I/O threads; 0 for one per processor.",
                         ConfigRange.between("0", "1024"))
-                .key(
-                        NATIVE_IO,
-                        ConfigType.FLAG,
-                        "true",
-                        "Use epoll instead of Java's selectors if it is available.")
+                .key(NATIVE_IO, ConfigType.FLAG, "true", "Use epoll instead of Java's selectors if it is available.")
                 .key(
                         NATIVE_TLS,
                         ConfigType.FLAG,

@@ -20,8 +20,7 @@ record ListenAddress(ListenUrl listen) {
      */
     static ListenAddress of(URI url) {
         if (!ListenUrl.isOne(url)) {
-            throw new TransportException(
-                    "cannot listen on " + url + ": the scheme must be http, https, unix or unixs");
+            throw new TransportException("cannot listen on " + url + ": the scheme must be http, https, unix or unixs");
         }
         return new ListenAddress(ListenUrl.of(url));
     }

@@ -17,8 +17,8 @@ record Jdk(Path home) {
     static Jdk running() {
         Jdk jdk = new Jdk(Path.of(System.getProperty("java.home")));
         if (!Files.isExecutable(jdk.home.resolve("bin/jlink"))) {
-            throw new ConfigException("quoin assemble needs a JDK with jlink, which " + jdk.home
-                    + " lacks: set JAVA_HOME to a full JDK");
+            throw new ConfigException(
+                    "quoin assemble needs a JDK with jlink, which " + jdk.home + " lacks: set JAVA_HOME to a full JDK");
         }
         return jdk;
     }

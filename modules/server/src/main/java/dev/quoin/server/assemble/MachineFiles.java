@@ -23,8 +23,9 @@ record MachineFiles(Path dir, Path java, boolean uncompressed) {
             return;
         }
         CpuArchitecture machine = CpuArchitecture.ofJava(java)
-                .orElseThrow(() -> new ConfigException("--java " + java + " has no Java for Linux on " + CpuArchitecture.X86_64
-                        + " or " + CpuArchitecture.AARCH64 + ": no matching lib/server/libjvm.so was found"));
+                .orElseThrow(() ->
+                        new ConfigException("--java " + java + " has no Java for Linux on " + CpuArchitecture.X86_64
+                                + " or " + CpuArchitecture.AARCH64 + ": no matching lib/server/libjvm.so was found"));
         for (Path library : NativeLibraries.in(home.resolve("lib/native"))) {
             if (CpuArchitecture.of(library).equals(Optional.of(machine))) {
                 return;

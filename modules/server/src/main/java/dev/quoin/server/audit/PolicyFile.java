@@ -51,7 +51,9 @@ final class PolicyFile {
         List<Rule> rules = new ArrayList<>();
         for (NodeTuple entry : mapping(root, "the file")) {
             if (!text(entry.getKeyNode()).equals("rules")) {
-                throw wrong(entry.getKeyNode(), "unknown key " + text(entry.getKeyNode()) + "; the only top-level key is rules");
+                throw wrong(
+                        entry.getKeyNode(),
+                        "unknown key " + text(entry.getKeyNode()) + "; the only top-level key is rules");
             }
             for (Node rule : list(entry.getValueNode(), "rules")) {
                 rules.add(rule(rule));

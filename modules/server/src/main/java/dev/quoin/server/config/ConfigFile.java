@@ -117,7 +117,8 @@ final class ConfigFile {
         }
         if (table.find(name) != null || EtcdFlags.find(name) != null || RemovedFlags.find(name) != null) {
             set(path, name, value);
-        } else if (!isEmpty(value) && !YamlScalars.normalizeBoolean(String.valueOf(value)).equals("false")) {
+        } else if (!isEmpty(value)
+                && !YamlScalars.normalizeBoolean(String.valueOf(value)).equals("false")) {
             throw invalid("sets " + path + ", which has no effect here");
         }
     }

@@ -72,7 +72,10 @@ final class DiscoveryKeys {
                         ConfigType.TEXT,
                         "",
                         "User at the discovery endpoints, as name or name:password.")
-                .secret("discovery-password", ConfigType.TEXT, "Password of discovery-user, if that flag has no password.")
+                .secret(
+                        "discovery-password",
+                        ConfigType.TEXT,
+                        "Password of discovery-user, if that flag has no password.")
                 .choice(
                         FALLBACK,
                         "exit",

@@ -32,7 +32,7 @@ public final class EncryptionKeys {
                         ConfigType.TEXT,
                         "",
                         "Command that prints the lines of encryption-key-file, instead of a file. It runs in /bin/sh"
-                        + " at startup.")
+                                + " at startup.")
                 .key(
                         ON,
                         ConfigType.FLAG,

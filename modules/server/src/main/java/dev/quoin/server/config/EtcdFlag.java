@@ -26,7 +26,8 @@ public record EtcdFlag(
             return;
         }
         if (plugin != null) {
-            throw new ConfigException("flag " + shown(given) + " needs the plugin " + plugin + ", which is not installed");
+            throw new ConfigException(
+                    "flag " + shown(given) + " needs the plugin " + plugin + ", which is not installed");
         }
         throw new ConfigException("flag " + shown(given)
                 + " is for v2 discovery, which etcd 3.7 removed: use --discovery-token and"

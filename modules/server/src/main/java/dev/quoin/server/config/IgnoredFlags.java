@@ -23,7 +23,11 @@ public final class IgnoredFlags {
         key("backend-batch-interval", ConfigType.DURATION, null, NO_BBOLT);
         key("backend-batch-limit", ConfigType.INTEGER, "0", NO_BBOLT);
         key("backend-bbolt-freelist-type", ConfigType.TEXT, "map", NO_BBOLT);
-        key("bootstrap-defrag-threshold-megabytes", ConfigType.INTEGER, null, "the store is never defragmented at startup");
+        key(
+                "bootstrap-defrag-threshold-megabytes",
+                ConfigType.INTEGER,
+                null,
+                "the store is never defragmented at startup");
         key("compaction-batch-limit", ConfigType.INTEGER, "1000", OWN_PACE);
         key("compaction-sleep-interval", ConfigType.DURATION, null, OWN_PACE);
         key("downgrade-check-time", ConfigType.DURATION, null, "clusters do not downgrade automatically");
@@ -48,7 +52,10 @@ public final class IgnoredFlags {
     /** Adds the keys to those of a node. */
     static void addTo(ConfigSpec.Builder spec) {
         KEYS.forEach((name, key) -> spec.key(
-                name, key.type, key.defaultText, "Accepted for etcd compatibility, but has no effect: " + key.reason + "."));
+                name,
+                key.type,
+                key.defaultText,
+                "Accepted for etcd compatibility, but has no effect: " + key.reason + "."));
     }
 
     /** Returns why a flag has no effect, or null for a flag that has one. */

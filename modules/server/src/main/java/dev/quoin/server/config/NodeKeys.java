@@ -80,7 +80,7 @@ public final class NodeKeys {
                         ConfigType.BYTES,
                         "16MiB",
                         "Bytes of requests after which the store is synced to disk. A restart replays the"
-                        + " requests since the last sync, up to 4 times this size under load.",
+                                + " requests since the last sync, up to 4 times this size under load.",
                         ConfigRange.atLeast("1"))
                 .key(
                         "unsafe-no-fsync",

@@ -62,7 +62,8 @@ public final class Settings {
         if (!given.isEmpty()) {
             Path path = Path.of(given);
             ConfigFile file = ConfigFile.read(path, table);
-            return new Settings(node, table, file.texts(), Map.of(), file.removedFlags(), List.of(), path, HelpWanted.NONE);
+            return new Settings(
+                    node, table, file.texts(), Map.of(), file.removedFlags(), List.of(), path, HelpWanted.NONE);
         }
         Environment environment =
                 Environment.read(variables, table, line.texts().keySet());

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A member's data directory, locked by this process until it is closed. See docs/internals/formats.md for the layout. Not
- * thread-safe.
+ * A member's data directory, locked by this process until it is closed. See docs/internals/formats.md for the layout.
+ * Not thread-safe.
  */
 public final class DataDirectory implements AutoCloseable {
     static final String MEMBER = "member";

@@ -36,8 +36,7 @@ public final class DiskReserve {
 
     /** Creates a reserve in the data and log directories, which may be on the same volume. */
     public DiskReserve(Path... folders) {
-        this.files =
-                List.of(folders).stream().map(dir -> dir.resolve(FILE)).toList();
+        this.files = List.of(folders).stream().map(dir -> dir.resolve(FILE)).toList();
     }
 
     /** Frees space for startup if necessary. Call this before the member opens its files. */

@@ -83,7 +83,9 @@ public final class StoreHome implements BackendHome {
 
     /** A crash at any moment leaves the old store, or the new one. */
     private StorageBackend rewrite(StorageBackend old) throws IOException {
-        LOG.atInfo().addKeyValue("path", store(current)).log("rewriting the store because its encryption settings changed");
+        LOG.atInfo()
+                .addKeyValue("path", store(current))
+                .log("rewriting the store because its encryption settings changed");
         Staged fresh = stage();
         try {
             long rows = StoreCopy.copy(old, fresh.backend());

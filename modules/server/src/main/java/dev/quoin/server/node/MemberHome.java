@@ -4,10 +4,10 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.data.DiskReserve;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.EtcdGuardFile;
 import dev.quoin.server.data.MemberFile;
-import dev.quoin.server.data.DiskReserve;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -89,7 +89,8 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
             EtcdGuardFile.requireNotEtcds("--wal-dir", log);
             return log;
         } catch (IOException e) {
-            throw DurableDirectories.cannotAccess("--wal-dir", options.identity().walDir(), e);
+            throw DurableDirectories.cannotAccess(
+                    "--wal-dir", options.identity().walDir(), e);
         }
     }
 

@@ -111,7 +111,8 @@ public final class NodeProcess {
             CompletableFuture<Void> removed = new CompletableFuture<>();
             node.whenReady(() -> ready.complete(null));
             node.whenRemoved(() -> removed.complete(null));
-            node.whenDirectoryIdMismatch(() -> removed.completeExceptionally(MemberBootstrap.stranger(node.memberId())));
+            node.whenDirectoryIdMismatch(
+                    () -> removed.completeExceptionally(MemberBootstrap.stranger(node.memberId())));
             // A node that waits for its cluster must be stoppable too.
             awaitAny(ready, removed, signal.received());
             List<InetSocketAddress> addresses = ready.isDone() ? node.serve() : List.of();

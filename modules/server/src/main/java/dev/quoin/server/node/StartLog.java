@@ -1,9 +1,9 @@
 package dev.quoin.server.node;
 
 import dev.quoin.api.config.ConfigValues;
+import dev.quoin.server.config.IgnoredFlags;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
-import dev.quoin.server.config.IgnoredFlags;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +30,7 @@ final class StartLog {
                     .log("it isn't recommended to use default name, please set a value for --name");
         }
         if (options.durability().unsafeNoFsync()) {
-            LOG.warn(
-                    "fsync is disabled (--unsafe-no-fsync): acknowledged writes are lost if the machine fails");
+            LOG.warn("fsync is disabled (--unsafe-no-fsync): acknowledged writes are lost if the machine fails");
         }
         start(options);
     }

@@ -53,7 +53,8 @@ final class StopSignal {
 
     private static void restoreDefaultAction(String name) {
         try {
-            Object defaultAction = Class.forName(HANDLER_CLASS).getField("SIG_DFL").get(null);
+            Object defaultAction =
+                    Class.forName(HANDLER_CLASS).getField("SIG_DFL").get(null);
             setHandler(jdkSignal(name), defaultAction);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot restore the default action of SIG" + name, e);

@@ -51,7 +51,8 @@ public final class NoPeers implements PeerTransport {
     }
 
     private static ClusterException alone() {
-        return new ClusterException(ClusterException.Reason.STOPPED, "--peer-transport=none cannot reach other members");
+        return new ClusterException(
+                ClusterException.Reason.STOPPED, "--peer-transport=none cannot reach other members");
     }
 
     @Override

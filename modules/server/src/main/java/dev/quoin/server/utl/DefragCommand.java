@@ -31,15 +31,14 @@ final class DefragCommand {
         try (DataDirectory directory = DataDirectory.open(dataDir)) {
             MemberFile member = directory
                     .identity()
-                    .orElseThrow(() ->
-                            new ConfigException(dataDir + " is not a Quoin data directory: it has no identity"));
+                    .orElseThrow(
+                            () -> new ConfigException(dataDir + " is not a Quoin data directory: it has no identity"));
             StorageBackendProvider backend =
                     with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, member.backend());
             if (!backend.capabilities().contains(StorageCapability.RECLAIM)) {
                 with.messages()
-                        .println(
-                                "the backend " + backend.name()
-                                        + " reuses the space of deleted keys and never returns it to the file system");
+                        .println("the backend " + backend.name()
+                                + " reuses the space of deleted keys and never returns it to the file system");
                 return;
             }
             try (StorageBackend store =

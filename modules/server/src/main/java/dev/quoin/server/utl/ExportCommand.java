@@ -74,8 +74,7 @@ final class ExportCommand {
 
     private void export(DataDirectory source, NewDirectory target, String version) throws IOException {
         MemberFile member = source.identity()
-                .orElseThrow(
-                        () -> new ConfigException(dataDir + " is not a Quoin data directory: it has no identity"));
+                .orElseThrow(() -> new ConfigException(dataDir + " is not a Quoin data directory: it has no identity"));
         StorageBackendProvider backend =
                 with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, member.backend());
         ConsensusProvider consensus =
@@ -99,9 +98,10 @@ final class ExportCommand {
         target.finish();
         if (elsewhere) {
             with.messages()
-                    .println("the shared log is not exported, so writes that a killed member had not synced are missing:"
-                        + " export the member that was last stopped gracefully. Start etcd on it with"
-                        + " --force-new-cluster, then add the other members again");
+                    .println(
+                            "the shared log is not exported, so writes that a killed member had not synced are missing:"
+                                    + " export the member that was last stopped gracefully. Start etcd on it with"
+                                    + " --force-new-cluster, then add the other members again");
         }
     }
 }

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /**
- * {@code migrate}: copies a member's data to another backend. etcdutl's flags for migrating to another etcd
- * version are accepted and have no effect.
+ * {@code migrate}: copies a member's data to another backend. etcdutl's flags for migrating to another etcd version are
+ * accepted and have no effect.
  */
 final class MigrateCommand {
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+");
@@ -31,7 +31,7 @@ final class MigrateCommand {
                                 "to-consensus",
                                 "",
                                 "the target consensus engine; a different engine starts a new log from the member's"
-                        + " state"),
+                                        + " state"),
                         Flag.string("data-dir", "", "accepted with --target-version, as in etcdutl; has no effect"),
                         Flag.string("target-version", "", "the etcd version to migrate --data-dir to; has no effect"))
                 .flags(MemberFlags.encryption())

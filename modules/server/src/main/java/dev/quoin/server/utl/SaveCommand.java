@@ -22,9 +22,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code snapshot save}: saves a snapshot of a stopped member. For a running member, use quoinctl.
- */
+/** {@code snapshot save}: saves a snapshot of a stopped member. For a running member, use quoinctl. */
 final class SaveCommand {
     private SaveCommand() {}
 

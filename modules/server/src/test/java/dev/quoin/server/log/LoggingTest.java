@@ -157,8 +157,8 @@ class LoggingTest {
     }
 
     private void start(Map<String, String> texts) {
-        Map<String, String> all = new java.util.HashMap<>(
-                Map.of("log-outputs", dir.resolve("log").toString()));
+        Map<String, String> all =
+                new java.util.HashMap<>(Map.of("log-outputs", dir.resolve("log").toString()));
         all.putAll(texts);
         Logging.start(NodeKeys.spec().read(all));
     }

@@ -85,8 +85,7 @@ class PrometheusMetersTest {
     @Test
     void aGaugeMayHaveACountersName() {
         meters.gauge("etcd_server_proposals_committed_total", "Committed.", () -> 9);
-        assertThat(text("text/plain"))
-                .contains("""
+        assertThat(text("text/plain")).contains("""
                         # TYPE etcd_server_proposals_committed_total gauge
                         etcd_server_proposals_committed_total 9
                         """);

@@ -6,8 +6,8 @@ import java.util.Map;
 
 /**
  * The conformance kit for consensus engines with a single member. Extend it, supply the provider, and run it with
- * JUnit. The interfaces group the tests by subject, and {@code docs/spi/consensus.md} states the rules. {@link
- * ClusterConformance} tests several members.
+ * JUnit. The interfaces group the tests by subject, and {@code docs/spi/consensus.md} states the rules.
+ * {@link ClusterConformance} tests several members.
  */
 public abstract class ConsensusConformance
         implements SingleMemberCases, LogCases, SealingCases, ChangeCases, RefusalCases, NodeCases {

@@ -115,8 +115,7 @@ public final class Ledger {
         if (index > lastIndex()) {
             long before = lastTerm;
             violations.require(
-                    term >= before,
-                    () -> member + " applies index " + index + " of term " + term + " after " + before);
+                    term >= before, () -> member + " applies index " + index + " of term " + term + " after " + before);
             lastTerm = term;
             entries.put(index, new Entry(term, content, member));
             return true;

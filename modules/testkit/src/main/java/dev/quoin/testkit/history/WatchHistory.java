@@ -89,8 +89,8 @@ public final class WatchHistory {
         List<Change> wanted = expected(revision);
         for (int i = 0; i < Math.max(got.size(), wanted.size()); i++) {
             if (i >= got.size()) {
-                violations.found(name + " missed an event: " + wanted.get(i) + " (up to " + revision + ", from "
-                        + next + ")");
+                violations.found(
+                        name + " missed an event: " + wanted.get(i) + " (up to " + revision + ", from " + next + ")");
             } else if (i >= wanted.size() || !isSame(wanted.get(i), got.get(i))) {
                 violations.found(name + " got " + show(got.get(i)) + " but expected "
                         + (i < wanted.size() ? wanted.get(i) : "nothing") + " (from " + next + ")");

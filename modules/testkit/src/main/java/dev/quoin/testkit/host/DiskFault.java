@@ -7,16 +7,16 @@ import java.nio.file.Path;
 @FunctionalInterface
 public interface DiskFault {
     /**
-     * Called before an operation, which proceeds if this method returns normally. As on Linux, a {@link
-     * DiskOperation#SYNC} that fails here permanently loses part of the data.
+     * Called before an operation, which proceeds if this method returns normally. As on Linux, a
+     * {@link DiskOperation#SYNC} that fails here permanently loses part of the data.
      *
      * @throws IOException to fail the operation with an I/O error
      */
     void before(DiskOperation operation, Path path) throws IOException;
 
     /**
-     * Returns a fault that fails only the n-th operation of a kind, counting from 1, with a message such as {@code
-     * Input/output error}.
+     * Returns a fault that fails only the n-th operation of a kind, counting from 1, with a message such as
+     * {@code Input/output error}.
      */
     static DiskFault failNth(DiskOperation kind, int n, String message) {
         int[] left = {n};

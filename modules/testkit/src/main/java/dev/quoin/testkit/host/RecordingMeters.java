@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
 
 /**
- * Records metrics so that a test can read them. A metric is named as in Prometheus: {@code name} or {@code
- * name{label="value"}}.
+ * Records metrics so that a test can read them. A metric is named as in Prometheus: {@code name} or
+ * {@code name{label="value"}}.
  */
 public final class RecordingMeters implements Meters {
     private final ConcurrentMap<String, DoubleSupplier> metrics = new ConcurrentHashMap<>();

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory disk that provides only the durability that POSIX guarantees. After {@link #crash}, each sector of a
- * file holds an arbitrary prefix of the writes since its last sync. A file has the name that it had at the last {@link
- * #syncDirectory} or at any later time. Not thread-safe.
+ * file holds an arbitrary prefix of the writes since its last sync. A file has the name that it had at the last
+ * {@link #syncDirectory} or at any later time. Not thread-safe.
  */
 public final class SimDisk implements Disk {
     private final RandomGenerator random;

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One machine of a {@link Simulation}, with a disk and one process at a time. {@link #kill} and {@link #crash}
- * terminate the process, and agents that start afterwards belong to the next one. An unexpected exit through {@link
- * #fatal} fails the test.
+ * terminate the process, and agents that start afterwards belong to the next one. An unexpected exit through
+ * {@link #fatal} fails the test.
  */
 public final class SimHost implements Host {
     private static final long WALL_CLOCK_AT_START = 1_700_000_000_000L;

@@ -277,7 +277,8 @@ public abstract class EtcdLanguageConformance {
             early.write("POST /raft/snapshot HTTP/1.1", headers);
             early.write(Arrays.copyOf(body, 50_000));
         }
-        assertThat(PeerHarness.next(quoin.told().snapshots, "the snapshot abort")).isEqualTo("head broken");
+        assertThat(PeerHarness.next(quoin.told().snapshots, "the snapshot abort"))
+                .isEqualTo("head broken");
     }
 
     /** The transport switches protocols automatically, in either direction. */

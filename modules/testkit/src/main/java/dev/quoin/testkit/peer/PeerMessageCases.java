@@ -70,7 +70,8 @@ public interface PeerMessageCases extends PeerCases {
             PeerHarness.next(two.told().messages, "a message");
         }
         two.transport().close();
-        assertThat(PeerHarness.next(one.told().unreachable, "the disconnect notification")).isEqualTo(2L);
+        assertThat(PeerHarness.next(one.told().unreachable, "the disconnect notification"))
+                .isEqualTo(2L);
         Running again = harness().start(CLUSTER, 2, two.url());
         // An accepted message may still be lost with the old connection, so resend until it arrives.
         byte @Nullable [] arrived = null;

@@ -74,7 +74,9 @@ class LeaseAndStateTest {
         states.hash("m2", hash(6, 2, 3));
         assertThat(fed.found).isEmpty();
         states.hash("m2", hash(5, 2, 4));
-        assertThat(fed.found).singleElement().asString()
+        assertThat(fed.found)
+                .singleElement()
+                .asString()
                 .contains("m2 has a different hash of revision 5 compacted at 2");
     }
 

@@ -28,8 +28,10 @@ class LedgerTest {
 
     @Test
     void detectsConflictingEntryAtIndex() {
-        ledger.command("m1", 1, 1, LedgerFixture.request(LedgerFixture.put("a", "1")).toByteArray());
-        ledger.command("m2", 1, 1, LedgerFixture.request(LedgerFixture.put("a", "2")).toByteArray());
+        ledger.command(
+                "m1", 1, 1, LedgerFixture.request(LedgerFixture.put("a", "1")).toByteArray());
+        ledger.command(
+                "m2", 1, 1, LedgerFixture.request(LedgerFixture.put("a", "2")).toByteArray());
         assertThat(fed.found).singleElement().asString().contains("m2 applies a different entry at index 1");
     }
 
@@ -85,7 +87,8 @@ class LedgerTest {
 
     @Test
     void detectsDuplicateRequest() {
-        fed.commit(LedgerFixture.request(LedgerFixture.put("a", "1"))).commit(LedgerFixture.request(LedgerFixture.put("a", "1")));
+        fed.commit(LedgerFixture.request(LedgerFixture.put("a", "1")))
+                .commit(LedgerFixture.request(LedgerFixture.put("a", "1")));
         assertThat(fed.found).containsExactly("a request is in the log twice: the put of 1");
     }
 

@@ -73,7 +73,8 @@ class OperationsTest {
     @Test
     void detectsWrongPreviousVersion() {
         fed.puts("a", "a");
-        PutRequest put = LedgerFixture.put("a", "v3").toBuilder().setPrevKv(true).build();
+        PutRequest put =
+                LedgerFixture.put("a", "v3").toBuilder().setPrevKv(true).build();
         operations.put(1, put, putAt(3));
         operations.put(1, put, putAt(3).toBuilder().setPrevKv(fed.version(3)).build());
         assertThat(fed.found).hasSize(2).allMatch(text -> text.contains("the response to a put is wrong"));
@@ -141,12 +142,15 @@ class OperationsTest {
     }
 
     private static PutResponse putAt(long revision) {
-        return PutResponse.newBuilder().setHeader(LedgerFixture.header(revision)).build();
+        return PutResponse.newBuilder()
+                .setHeader(LedgerFixture.header(revision))
+                .build();
     }
 
     private RangeResponse got(long revision, long... versions) {
-        RangeResponse.Builder response =
-                RangeResponse.newBuilder().setHeader(LedgerFixture.header(revision)).setCount(versions.length);
+        RangeResponse.Builder response = RangeResponse.newBuilder()
+                .setHeader(LedgerFixture.header(revision))
+                .setCount(versions.length);
         for (long version : versions) {
             response.addKvs(fed.version(version));
         }
@@ -162,8 +166,9 @@ class OperationsTest {
     }
 
     private DeleteRangeResponse deleted(long revision, int count, long... previous) {
-        DeleteRangeResponse.Builder response =
-                DeleteRangeResponse.newBuilder().setHeader(LedgerFixture.header(revision)).setDeleted(count);
+        DeleteRangeResponse.Builder response = DeleteRangeResponse.newBuilder()
+                .setHeader(LedgerFixture.header(revision))
+                .setDeleted(count);
         for (long version : previous) {
             response.addPrevKvs(fed.version(version));
         }

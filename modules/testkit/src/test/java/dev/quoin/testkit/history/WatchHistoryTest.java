@@ -126,7 +126,9 @@ class WatchHistoryTest {
     }
 
     private static WatchResponse progress(long revision) {
-        return WatchResponse.newBuilder().setHeader(LedgerFixture.header(revision)).build();
+        return WatchResponse.newBuilder()
+                .setHeader(LedgerFixture.header(revision))
+                .build();
     }
 
     private static WatchResponse cancelled(long compacted) {

@@ -34,11 +34,7 @@ public final class OtelTracingProvider implements TracingProvider {
                 .key(ADDRESS, ConfigType.TEXT, "localhost:4317", "Host and port of the collector.")
                 .key(SERVICE, ConfigType.TEXT, "etcd", "Name of the service; the same for all members.")
                 .key(INSTANCE, ConfigType.TEXT, "", "Identifies this member.")
-                .key(
-                        RATE,
-                        ConfigType.INTEGER,
-                        "0",
-                        "Calls per million to trace if the client sent no trace context.")
+                .key(RATE, ConfigType.INTEGER, "0", "Calls per million to trace if the client sent no trace context.")
                 .build();
     }
 

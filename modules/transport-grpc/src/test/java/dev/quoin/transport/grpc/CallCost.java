@@ -34,8 +34,8 @@ final class CallCost extends RawTest {
         byte[] response = new byte[256];
         api.unary(
                 METHOD,
-                (call, request) ->
-                        call.complete(call.allocate(response.length).put(response).flip()));
+                (call, request) -> call.complete(
+                        call.allocate(response.length).put(response).flip()));
         net.put("event-loops", "0");
         InetSocketAddress address = start();
         report("the first", run(address, 60_000));

@@ -60,7 +60,8 @@ final class ListenUrlsTest extends RawTest {
     @Test
     void tlsWithoutCertificateIsReported() {
         assertThatThrownBy(() -> open("https://127.0.0.1:0").start())
-                .hasMessage("cannot listen on https://127.0.0.1:0: the URL requires TLS but no certificate is configured");
+                .hasMessage(
+                        "cannot listen on https://127.0.0.1:0: the URL requires TLS but no certificate is configured");
     }
 
     @Test

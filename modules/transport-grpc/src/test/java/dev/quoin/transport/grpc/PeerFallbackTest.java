@@ -76,8 +76,8 @@ final class PeerFallbackTest {
         public void channelRead(ChannelHandlerContext context, Object frame) {
             if (frame instanceof Http2HeadersFrame headers) {
                 var response = Grpc.accepted();
-                context.writeAndFlush(
-                        new DefaultHttp2HeadersFrame(Grpc.isPlain(headers.headers()) ? Grpc.setPlain(response) : response));
+                context.writeAndFlush(new DefaultHttp2HeadersFrame(
+                        Grpc.isPlain(headers.headers()) ? Grpc.setPlain(response) : response));
             } else if (frame instanceof Http2DataFrame) {
                 seen.add("a message");
             }

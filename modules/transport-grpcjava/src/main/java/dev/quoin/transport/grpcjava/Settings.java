@@ -23,7 +23,13 @@ record Settings(ConfigValues values) {
                 .key(LOOPS, ConfigType.INTEGER, "0", "Number of I/O threads; 0 for one per processor.", "0", "1024")
                 .key(WINDOW, ConfigType.BYTES, "1MiB", "HTTP/2 receive window per stream.", "65535", MAX_VALUE)
                 .key(MAX_HEADERS, ConfigType.BYTES, "256KiB", "Maximum size of the request headers.", "1024", MAX_VALUE)
-                .key(HANDSHAKE, ConfigType.DURATION, "10s", "Timeout for the TLS and HTTP/2 handshakes together.", "1ms", "1h")
+                .key(
+                        HANDSHAKE,
+                        ConfigType.DURATION,
+                        "10s",
+                        "Timeout for the TLS and HTTP/2 handshakes together.",
+                        "1ms",
+                        "1h")
                 .build();
     }
 

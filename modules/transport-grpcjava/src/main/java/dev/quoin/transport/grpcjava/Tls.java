@@ -78,7 +78,8 @@ final class Tls extends SslContext {
                 .ciphers(suites(rules), SupportedCipherSuiteFilter.INSTANCE)
                 .build();
         if (!rules.cipherSuites().isEmpty() && rules.cipherSuites().stream().noneMatch(made.cipherSuites()::contains)) {
-            throw new SSLException("none of the cipher suites is supported: " + String.join(", ", rules.cipherSuites()));
+            throw new SSLException(
+                    "none of the cipher suites is supported: " + String.join(", ", rules.cipherSuites()));
         }
         return made;
     }

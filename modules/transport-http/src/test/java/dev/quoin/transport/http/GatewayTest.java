@@ -143,7 +143,8 @@ final class GatewayTest extends HttpTest {
         start();
         HttpResponse<String> response = post("/v3/kv/range", "{}");
         assertThat(response.statusCode()).isEqualTo(status);
-        assertThat(response.body()).isEqualTo("{\"code\":" + number + ",\"message\":\"etcdserver: \\\"no\\\" \u00e9\"}");
+        assertThat(response.body())
+                .isEqualTo("{\"code\":" + number + ",\"message\":\"etcdserver: \\\"no\\\" \u00e9\"}");
     }
 
     @Test

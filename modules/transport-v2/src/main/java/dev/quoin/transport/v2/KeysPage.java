@@ -5,9 +5,9 @@ import dev.quoin.api.transport.PageRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
-import dev.quoin.transport.v2.answer.V2Responses;
 import dev.quoin.transport.v2.answer.Event;
 import dev.quoin.transport.v2.answer.V2Error;
+import dev.quoin.transport.v2.answer.V2Responses;
 import dev.quoin.transport.v2.api.Api;
 import dev.quoin.transport.v2.tree.Changes;
 import dev.quoin.transport.v2.tree.Paths;
@@ -47,7 +47,11 @@ final class KeysPage implements V2Pages.BlockingHandler {
             case "PUT" -> page(api, action(writeRequest), bare, () -> changes.put(api, writeRequest));
             case "POST" -> page(api, "create", bare, () -> changes.append(api, writeRequest));
             case "DELETE" ->
-                page(api, writeRequest.compares() ? "compareAndDelete" : "delete", false, () -> changes.delete(api, writeRequest));
+                page(
+                        api,
+                        writeRequest.compares() ? "compareAndDelete" : "delete",
+                        false,
+                        () -> changes.delete(api, writeRequest));
             default -> Page.onlyAllowed("HEAD,GET,PUT,POST,DELETE");
         };
     }
@@ -90,10 +94,15 @@ final class KeysPage implements V2Pages.BlockingHandler {
 
     private Page get(Api api, WriteRequest writeRequest, Form form) {
         if (!form.flag("wait")) {
-            return page(api, "get", false, () -> tree.get(api, writeRequest.path(), writeRequest.recursive(), form.flag("quorum")));
+            return page(
+                    api,
+                    "get",
+                    false,
+                    () -> tree.get(api, writeRequest.path(), writeRequest.recursive(), form.flag("quorum")));
         }
         if (form.flag("stream")) {
-            throw V2Error.request(V2Error.INVALID_FIELD, "\"stream\" is not supported: repeat the request with \"waitIndex\"");
+            throw V2Error.request(
+                    V2Error.INVALID_FIELD, "\"stream\" is not supported: repeat the request with \"waitIndex\"");
         }
         counts.watching(1);
         try {

@@ -78,12 +78,14 @@ class DeterminismTest {
         ProductionClasses.check(inPart.should().accessTargetWhere(oneOf("use randomness", RANDOMNESS)));
         ProductionClasses.check(inPart.should().accessTargetWhere(oneOf("start or stop threads", THREADS)));
         ProductionClasses.check(inPart.should().accessTargetWhere(runsOnTheCommonPool()));
-        ProductionClasses.check(inPart.and().resideOutsideOfPackage(OFFLINE_PACKAGE).should().dependOnClassesThat(named(SOURCES)));
+        ProductionClasses.check(
+                inPart.and().resideOutsideOfPackage(OFFLINE_PACKAGE).should().dependOnClassesThat(named(SOURCES)));
     }
 
     @Test
     void theAlgorithmIsAPureFunctionOfStateAndInput() {
-        ProductionClasses.check(noClasses().that().resideInAPackage(ALGORITHM).should().dependOnClassesThat(reachOutside()));
+        ProductionClasses.check(
+                noClasses().that().resideInAPackage(ALGORITHM).should().dependOnClassesThat(reachOutside()));
     }
 
     private static DescribedPredicate<JavaClass> reachOutside() {

@@ -54,9 +54,13 @@ final class Certificates {
                     .flag("--advertise-client-urls", clientUrl);
             for (String side : new String[] {"--", "--peer-"}) {
                 member.spec()
-                        .flag(side + "cert-file", directory.resolve("member.crt").toString())
+                        .flag(
+                                side + "cert-file",
+                                directory.resolve("member.crt").toString())
                         .flag(side + "key-file", directory.resolve("member.key").toString())
-                        .flag(side + "trusted-ca-file", directory.resolve("ca.crt").toString())
+                        .flag(
+                                side + "trusted-ca-file",
+                                directory.resolve("ca.crt").toString())
                         .flag(side + "client-cert-auth", "true");
             }
         }

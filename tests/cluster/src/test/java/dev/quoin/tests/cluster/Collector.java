@@ -72,7 +72,8 @@ final class Collector implements AutoCloseable {
         }
         BackgroundCommand process =
                 new Command(List.of(program.toString(), "--config", config.toString())).background();
-        process.errors().awaitLine(line -> line.contains("Everything is ready"), START, "the collector's ready message");
+        process.errors()
+                .awaitLine(line -> line.contains("Everything is ready"), START, "the collector's ready message");
         return new Collector(process, port);
     }
 

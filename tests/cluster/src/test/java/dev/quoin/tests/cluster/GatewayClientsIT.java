@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that JSON gateway clients keep a lock when the member they use is killed. One client is plain Python and the
  * other is Patroni's.
  *
- * <p>{@code -Dquoin.patroni.python=FILE} names a Python interpreter with Patroni installed
- * ({@code pip install patroni[etcd3]}).
+ * <p>{@code -Dquoin.patroni.python=FILE} names a Python interpreter with Patroni installed ({@code pip install
+ * patroni[etcd3]}).
  */
 class GatewayClientsIT {
     private static final String PATRONI = System.getProperty("quoin.patroni.python", "");

@@ -42,9 +42,7 @@ final class LeasedKey {
             put = attempts.send(this::put).isPresent();
         } else if (renewals < RENEWALS) {
             attempts.send(this::renew).ifPresent(left -> {
-                assertThat(left)
-                        .as("remaining TTL of a renewed lease")
-                        .isPositive();
+                assertThat(left).as("remaining TTL of a renewed lease").isPositive();
                 renewals++;
             });
             attempts.send(member -> member.get(KEY, false))

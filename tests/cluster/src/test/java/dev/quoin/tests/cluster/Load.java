@@ -129,7 +129,8 @@ final class Load implements AutoCloseable {
     }
 
     /** Records a failure, unless the test took the member down during the request. */
-    private static void failed(ElectionGaps gaps, Client client, Member member, StatusRuntimeException error, long begun) {
+    private static void failed(
+            ElectionGaps gaps, Client client, Member member, StatusRuntimeException error, long begun) {
         client.disconnect(member);
         if (member.isUpSince(begun)) {
             gaps.failed(member.name(), MemberClient.describe(error), begun);

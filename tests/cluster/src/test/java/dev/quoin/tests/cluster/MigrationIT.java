@@ -64,7 +64,8 @@ class MigrationIT {
     }
 
     private Members members() {
-        return Members.initialMembers(directory, etcds.stream().map(Peer::server).toList());
+        return Members.initialMembers(
+                directory, etcds.stream().map(Peer::server).toList());
     }
 
     private void thereAndBack(Members members) {

@@ -78,7 +78,9 @@ class ReplaceMemberIT {
             replacement
                     .spec()
                     .without("--"
-                            + variable.substring("ETCD_".length()).toLowerCase(Locale.ROOT).replace('_', '-'));
+                            + variable.substring("ETCD_".length())
+                                    .toLowerCase(Locale.ROOT)
+                                    .replace('_', '-'));
         });
         return replacement;
     }

@@ -52,7 +52,8 @@ class UpgradeIT {
     void rollingUpgradeLosesNoWrites(Path previous, String backend) {
         ServerProgram current = ServerProgram.underTest();
         try (Members members = Members.initialMembers(directory, SIZE)
-                        .each(spec -> spec.program(ServerProgram.quoin(previous)).flag("--backend", backend))
+                        .each(spec ->
+                                spec.program(ServerProgram.quoin(previous)).flag("--backend", backend))
                         .start();
                 Load load = Load.on(members, members.get(0).revision())) {
             for (Member member : members.all()) {

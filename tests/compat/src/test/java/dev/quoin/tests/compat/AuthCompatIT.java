@@ -39,9 +39,7 @@ class AuthCompatIT {
         Script script = Script.beside(AuthCompatIT.class, name);
         Ports ports = Ports.free();
         List<Observation> expected = run(script, peer, peer.server(), ports, folder.resolve("etcd"));
-        assertThat(expected)
-                .as("steps that did not complete against etcd")
-                .allMatch(Observation::complete);
+        assertThat(expected).as("steps that did not complete against etcd").allMatch(Observation::complete);
         List<Observation> actual = run(script, peer, ServerProgram.underTest(), ports, folder.resolve("under-test"));
         Comparison.save(expected, Path.of("target/etcdctl", name, "etcd.txt"));
         Comparison.save(actual, Path.of("target/etcdctl", name, "under-test.txt"));

@@ -31,9 +31,7 @@ final class EtcdctlComparison {
         this.folder = folder;
         if (expected.isEmpty()) {
             expected = run(peer.server(), "etcd");
-            assertThat(expected)
-                    .as("steps that did not complete against etcd")
-                    .allMatch(Observation::complete);
+            assertThat(expected).as("steps that did not complete against etcd").allMatch(Observation::complete);
             Comparison.save(expected, Path.of("target/etcdctl/etcd.txt"));
         }
     }

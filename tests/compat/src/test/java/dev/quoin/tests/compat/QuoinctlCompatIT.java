@@ -68,9 +68,7 @@ class QuoinctlCompatIT {
         comparison.compare(expected, actual);
         comparison.printTotal();
         assertThat(comparison.differences()).isEmpty();
-        assertThat(expected)
-                .as("steps that did not complete with etcdctl")
-                .allMatch(Observation::complete);
+        assertThat(expected).as("steps that did not complete with etcdctl").allMatch(Observation::complete);
     }
 
     private static List<Observation> run(Peer tools, ServerProgram program, Ports ports, Path dataDir, Script script) {

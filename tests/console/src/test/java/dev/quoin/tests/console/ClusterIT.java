@@ -139,7 +139,8 @@ class ClusterIT {
 
     @Test
     void disarmsAlarm() {
-        long member = ((StatusResponse) cluster.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))
+        long member = ((StatusResponse)
+                        cluster.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))
                 .getHeader()
                 .getMemberId();
         cluster.call(

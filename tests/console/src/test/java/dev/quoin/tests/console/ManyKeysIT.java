@@ -36,14 +36,15 @@ class ManyKeysIT {
     @Test
     void loadsTreeInPages() throws IOException {
         assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
-        NodeSpec spec =
-                NodeSpec.of(ServerProgram.underTest(), directory.resolve("node")).flag("--console", "true");
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("node"))
+                .flag("--console", "true");
         try (Chromium chromium = Chromium.start();
                 Node node = spec.launch()) {
             node.awaitReady();
             fill(node);
             say(node, "filled with " + KEYS + " keys");
-            try (BrowserSession session = new BrowserSession(chromium, node.ports().clientUrl())) {
+            try (BrowserSession session =
+                    new BrowserSession(chromium, node.ports().clientUrl())) {
                 long begin = System.nanoTime();
                 session.open("keys");
                 session.item("/folder-000/").waitFor();

@@ -74,7 +74,9 @@ class DeploymentIT {
                 String value = parts[0].equals("QUOIN_INITIAL_CLUSTER")
                         ? parts[1]
                         : parts[1].replace("10.0.0.1", host)
-                                .replace("/var/lib/quoin", directory.resolve(name).toString());
+                                .replace(
+                                        "/var/lib/quoin",
+                                        directory.resolve(name).toString());
                 variables.put(parts[0], addresses.onLoopback(name, value));
             }
         }

@@ -50,8 +50,8 @@ class LauncherIT {
 
     @Test
     void runsThroughSymlinkFromAnotherDirectory() throws Exception {
-        Path link =
-                Files.createSymbolicLink(directory.resolve("my-quoin"), tree.home().resolve("compat/bin/etcd"));
+        Path link = Files.createSymbolicLink(
+                directory.resolve("my-quoin"), tree.home().resolve("compat/bin/etcd"));
         Outcome outcome = Outcome.of(new ProcessBuilder(link.toString(), "--version").directory(directory.toFile()));
         assertThat(outcome.output()).startsWith("etcd Version: ");
     }

@@ -50,7 +50,8 @@ class MoveMistakesIT {
     void rejectsInvalidFiles() throws Exception {
         Path none = directory.resolve("none");
         refused("cannot access file " + none + ": no such file or directory", 1, "snapshot", "status", none.toString());
-        Path text = Files.writeString(directory.resolve("text"), "no database, but as long as one might be. ".repeat(500));
+        Path text =
+                Files.writeString(directory.resolve("text"), "no database, but as long as one might be. ".repeat(500));
         refused(text + ": page 0: magic is", 1, "snapshot", "status", text.toString());
         refused(text + ": page 0: magic is", 1, "hashkv", text.toString());
         Path target = directory.resolve("target");

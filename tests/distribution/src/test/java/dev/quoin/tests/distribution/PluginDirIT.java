@@ -61,14 +61,15 @@ class PluginDirIT {
         Files.delete(plugins.resolve("treemap.jar"));
         Files.createDirectory(plugins.resolve("empty"));
         assertThat(said(plugins))
-                .isEqualTo(
-                        "quoin: plugin " + plugins + "/empty contains no jar: put the plugin's jars there, or remove it");
+                .isEqualTo("quoin: plugin " + plugins
+                        + "/empty contains no jar: put the plugin's jars there, or remove it");
     }
 
     @Test
     void reportsMissingPluginDir() throws Exception {
         assertThat(said(directory.resolve("none")))
-                .isEqualTo("quoin: there is no plugin directory " + directory + "/none: create it or omit --plugin-dir");
+                .isEqualTo(
+                        "quoin: there is no plugin directory " + directory + "/none: create it or omit --plugin-dir");
     }
 
     private static String said(Path plugins) throws Exception {

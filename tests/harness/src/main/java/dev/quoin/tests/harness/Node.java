@@ -33,8 +33,7 @@ public final class Node implements AutoCloseable {
 
     /** Waits up to the timeout until the node serves clients. */
     public void awaitReady(Duration timeout) {
-        log.awaitLine(
-                line -> line.contains("ready to serve client requests"), timeout, "the ready message");
+        log.awaitLine(line -> line.contains("ready to serve client requests"), timeout, "the ready message");
     }
 
     public NodeSpec spec() {

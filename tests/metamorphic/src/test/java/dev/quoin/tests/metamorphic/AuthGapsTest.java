@@ -92,14 +92,16 @@ class AuthGapsTest {
                         put.toBuilder().setPrevKv(false).build()))
                 .isEmpty();
         assertThat(auth.send("u", EtcdMethods.KV_PUT, put)).isEqualTo(DENIED);
-        assertThat(auth.send("u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestPut(put))))
+        assertThat(auth.send(
+                        "u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestPut(put))))
                 .isEqualTo(DENIED);
         DeleteRangeRequest deletion = DeleteRangeRequest.newBuilder()
                 .setKey(bytes("w/a"))
                 .setPrevKv(true)
                 .build();
         assertThat(auth.send("u", EtcdMethods.KV_DELETE_RANGE, deletion)).isEqualTo(DENIED);
-        assertThat(auth.send("u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestDeleteRange(deletion))))
+        assertThat(auth.send(
+                        "u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestDeleteRange(deletion))))
                 .isEqualTo(DENIED);
         Compare compare = Compare.newBuilder().setKey(bytes("w/a")).build();
         assertThat(auth.send(
@@ -120,7 +122,8 @@ class AuthGapsTest {
         auth.expectOk(
                 EtcdMethods.KV_PUT, put.toBuilder().setKey(bytes("secret")).build());
         assertThat(auth.send("u", EtcdMethods.KV_PUT, put)).isEqualTo(DENIED);
-        assertThat(auth.send("u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestPut(put))))
+        assertThat(auth.send(
+                        "u", EtcdMethods.KV_TXN, with(RequestOp.newBuilder().setRequestPut(put))))
                 .isEqualTo(DENIED);
         RecordedCall renewal = auth.open(
                 "u",

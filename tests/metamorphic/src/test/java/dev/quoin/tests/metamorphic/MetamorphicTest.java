@@ -42,8 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Sends one seeded stream of requests to a node on every backend and to the reference model. Checks that responses,
- * events and hashes are equal, also across restarts. {@code -Dquoin.seeds=N} sets the number of seeds and {@code
- * -Dquoin.firstSeed=S} the first one. A failure reports its seed.
+ * events and hashes are equal, also across restarts. {@code -Dquoin.seeds=N} sets the number of seeds and
+ * {@code -Dquoin.firstSeed=S} the first one. A failure reports its seed.
  */
 class MetamorphicTest {
     private static final int STEPS = 400;

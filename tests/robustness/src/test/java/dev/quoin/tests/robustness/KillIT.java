@@ -36,8 +36,8 @@ class KillIT {
     void acknowledgedPutsSurviveKill() throws InterruptedException {
         System.out.println("rounds of kill -9: " + ROUNDS + ", -Dquoin.kill.seed=" + SEED);
         Random random = new Random(SEED);
-        NodeSpec spec =
-                NodeSpec.of(ServerProgram.underTest(), directory.resolve("data")).withBothCompilers();
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"))
+                .withBothCompilers();
         for (int round = 1; round <= ROUNDS; round++) {
             killOnce(spec, round, random);
         }

@@ -57,7 +57,14 @@ class PeerMistakesIT {
             greet(node, "a member of another cluster", "cluster ID mismatch", "1", hex(0xbad), unknownId, member);
             greet(node, "a future version", "protocol version 99 is not supported", "99", cluster, unknownId, member);
             greet(node, "wrong target member ID", "member ID mismatch", "1", cluster, unknownId, hex(0x77));
-            greet(node, "sender uses this member's ID", "does not belong to another member", "1", cluster, member, member);
+            greet(
+                    node,
+                    "sender uses this member's ID",
+                    "does not belong to another member",
+                    "1",
+                    cluster,
+                    member,
+                    member);
             sendGarbage(node, "rubbish", new byte[] {1, 2, 3, 4, 5, 6, 7, 8, 9, 10});
             sendGarbage(node, "a web browser", "GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             byte[] noise = new byte[4096];

@@ -59,7 +59,8 @@ class TornTailIT {
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
             String line = TornTail.repairs(node)
-                    .orElseThrow(() -> new AssertionError("the repair of the torn tail was not logged\n" + node.logTail()));
+                    .orElseThrow(
+                            () -> new AssertionError("the repair of the torn tail was not logged\n" + node.logTail()));
             System.out.println(round + ": lost " + lost + " bytes; " + line);
             if (spec.program().isQuoin()) {
                 assertThat(line).contains(after.segment().getFileName().toString());

@@ -26,8 +26,7 @@ record KeyUrl(URI url) implements KeyFetcher {
     @Override
     public String text() throws KeysException {
         HttpRequest request = HttpRequest.newBuilder(url).timeout(TIMEOUT).build();
-        try (HttpClient client =
-                HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
+        try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
             HttpResponse<InputStream> response = client.send(request, BodyHandlers.ofInputStream());
             try (InputStream body = response.body()) {
                 if (response.statusCode() != OK) {

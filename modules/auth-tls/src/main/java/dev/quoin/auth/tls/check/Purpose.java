@@ -58,6 +58,7 @@ final class Purpose extends PKIXCertPathChecker {
     }
 
     static String refusal(X509Certificate certificate) {
-        return "extended key usage does not permit this use of the certificate of " + certificate.getSubjectX500Principal();
+        return "extended key usage does not permit this use of the certificate of "
+                + certificate.getSubjectX500Principal();
     }
 }

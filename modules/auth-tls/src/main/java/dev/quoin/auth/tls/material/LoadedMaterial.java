@@ -30,13 +30,15 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * @param valid the CAs that were valid when the material was built; only these are trusted, because chain validation
  *     does not check the validity period of a trust anchor
  */
-record LoadedMaterial(TlsMaterial material, FileSet files, List<X509Certificate> authorities, List<X509Certificate> valid) {
+record LoadedMaterial(
+        TlsMaterial material, FileSet files, List<X509Certificate> authorities, List<X509Certificate> valid) {
     /**
      * Builds TLS material from the file contents.
      *
      * @throws BadFileException if a file is invalid
      */
-    static LoadedMaterial of(Side side, TlsRules rules, FileSet files, Instant now, long version) throws BadFileException {
+    static LoadedMaterial of(Side side, TlsRules rules, FileSet files, Instant now, long version)
+            throws BadFileException {
         CertifiedKey own = pair(side.own(), files);
         CertifiedKey dialling = side.dialling().isGiven() ? pair(side.dialling(), files) : own;
         List<X509Certificate> authorities =

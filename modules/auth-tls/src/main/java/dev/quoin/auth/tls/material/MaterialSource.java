@@ -59,7 +59,8 @@ public final class MaterialSource {
                 "1 if changed TLS files failed to load and the previous ones are still in use, otherwise 0.",
                 () -> fault == null ? 0 : 1,
                 listener);
-        reloads = meters.counter("quoin_tls_reloads_total", "The total number of successful TLS file reloads.", listener);
+        reloads =
+                meters.counter("quoin_tls_reloads_total", "The total number of successful TLS file reloads.", listener);
     }
 
     /** Returns the material that listeners currently use. */

@@ -117,7 +117,9 @@ public final class PrivateKeys {
             case "RSA" -> "SHA256withRSA";
             case "EC" -> "SHA256withECDSA";
             case "EdDSA" -> "EdDSA";
-            default -> throw new GeneralSecurityException("keys of type " + key.getAlgorithm() + " cannot be used for signing");
+            default ->
+                throw new GeneralSecurityException(
+                        "keys of type " + key.getAlgorithm() + " cannot be used for signing");
         };
     }
 }

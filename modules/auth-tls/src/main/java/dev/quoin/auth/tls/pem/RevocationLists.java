@@ -31,7 +31,8 @@ public final class RevocationLists {
         }
         for (Pem.Block block : blocks) {
             if (!block.label().equals(LABEL)) {
-                throw new BadFileException(file, "x509: expected a certificate revocation list, found " + block.label());
+                throw new BadFileException(
+                        file, "x509: expected a certificate revocation list, found " + block.label());
             }
             add(file, block.bytes(), serials);
         }

@@ -42,10 +42,10 @@ public final class SelfSigned {
      * @throws BadFileException if the files cannot be written
      */
     public Side of(Side side, List<URI> urls, long years, Instant now) throws BadFileException {
-        NamedFile certificate =
-                new NamedFile(flag, directory.resolve("cert.pem").toAbsolutePath().toString());
-        NamedFile key =
-                new NamedFile(flag, directory.resolve("key.pem").toAbsolutePath().toString());
+        NamedFile certificate = new NamedFile(
+                flag, directory.resolve("cert.pem").toAbsolutePath().toString());
+        NamedFile key = new NamedFile(
+                flag, directory.resolve("key.pem").toAbsolutePath().toString());
         if (!isUsable(certificate, key, now)) {
             make(certificate, key, urls, years, now);
         }

@@ -40,7 +40,8 @@ final class CertificateRulesTest {
         CertificateRules rules = new CertificateRules(List.of(), List.of("other", "host.example"), Set.of());
         assertThatCode(() -> rules.check(new X509Certificate[] {shown})).doesNotThrowAnyException();
         assertThatThrownBy(() -> rules.check(new X509Certificate[] {certificate("host.example")}))
-                .hasMessageStartingWith("client certificate authentication failed: certificate is not valid for any of");
+                .hasMessageStartingWith(
+                        "client certificate authentication failed: certificate is not valid for any of");
     }
 
     @Test

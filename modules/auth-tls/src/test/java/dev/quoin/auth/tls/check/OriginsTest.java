@@ -58,7 +58,8 @@ final class OriginsTest {
     @Test
     void acceptsAnyReverseDnsName() throws Exception {
         try (NameServer names = new NameServer("one.other.test", "m1.Cluster.test", "three.test")) {
-            RemoteAddressCheck asking = new RemoteAddressCheck(host, new AddressNames(directory.resolve("none"), names.url()));
+            RemoteAddressCheck asking =
+                    new RemoteAddressCheck(host, new AddressNames(directory.resolve("none"), names.url()));
             assertThat(asked(asking, "*.cluster.test")).isEmpty();
             assertThat(asked(asking, "three.test")).isEmpty();
             assertThat(names.lastQueriedName()).isEqualTo("1.0.0.127.in-addr.arpa.");

@@ -1,8 +1,8 @@
 package dev.quoin.backend.lmdb.lib;
 
+import dev.quoin.backend.lmdb.page.AddressSpaceException;
 import dev.quoin.backend.lmdb.page.DataFile;
 import dev.quoin.backend.lmdb.page.FileMap;
-import dev.quoin.backend.lmdb.page.AddressSpaceException;
 import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
 import java.lang.foreign.Arena;

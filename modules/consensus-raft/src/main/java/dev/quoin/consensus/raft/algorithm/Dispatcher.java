@@ -232,9 +232,7 @@ final class Dispatcher {
         } else if (message instanceof VoteResponse response) {
             elections.learnCommit(response);
         } else if (message instanceof TimeoutNow) {
-            raft.trace.info(
-                    "%x (term %d) was asked by %x to take over leadership",
-                    raft.id, raft.term, message.from());
+            raft.trace.info("%x (term %d) was asked by %x to take over leadership", raft.id, raft.term, message.from());
             elections.startCampaign(Campaign.TRANSFER);
         }
         return StepResult.OK;
@@ -256,7 +254,8 @@ final class Dispatcher {
         }
         if (raft.config.disableProposalForwarding()) {
             raft.trace.info(
-                    "%x dropped a proposal for leader %x in term %d: forwarding is disabled", raft.id, raft.lead, raft.term);
+                    "%x dropped a proposal for leader %x in term %d: forwarding is disabled",
+                    raft.id, raft.lead, raft.term);
             return StepResult.PROPOSAL_DROPPED;
         }
         raft.outbox.send(new Propose(sender(proposal), raft.lead, proposal.entries()));
@@ -265,7 +264,8 @@ final class Dispatcher {
 
     private void forward(TransferLeader request) {
         if (raft.lead == RaftState.NONE) {
-            raft.trace.info("%x dropped a leadership transfer request: no leader is known in term %d", raft.id, raft.term);
+            raft.trace.info(
+                    "%x dropped a leadership transfer request: no leader is known in term %d", raft.id, raft.term);
             return;
         }
         raft.outbox.send(new TransferLeader(sender(request), raft.lead, raft.term));

@@ -348,9 +348,7 @@ final class Elections {
             return;
         }
         if (raft.leadTransferee == transferee) {
-            raft.trace.info(
-                    "%x (term %d) is already transferring leadership to %x",
-                    raft.id, raft.term, transferee);
+            raft.trace.info("%x (term %d) is already transferring leadership to %x", raft.id, raft.term, transferee);
             return;
         }
         if (raft.leadTransferee != RaftState.NONE) {
@@ -371,9 +369,7 @@ final class Elections {
         raft.leadTransferee = transferee;
         if (progress.match() == raft.log.lastIndex()) {
             sendTimeoutNow(transferee);
-            raft.trace.info(
-                    "%x asks %x to campaign now: its log is up to date",
-                    raft.id, transferee);
+            raft.trace.info("%x asks %x to campaign now: its log is up to date", raft.id, transferee);
         } else {
             replication.sendAppend(transferee, progress);
         }

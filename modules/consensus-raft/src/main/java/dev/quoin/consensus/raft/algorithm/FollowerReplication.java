@@ -82,7 +82,9 @@ final class FollowerReplication {
         }
         long first = entries.get(known).index();
         if (first <= log.committed()) {
-            throw raft.trace.fatal("the leader sent a different entry at index %d, but the commit index is %d", first, log.committed());
+            throw raft.trace.fatal(
+                    "the leader sent a different entry at index %d, but the commit index is %d",
+                    first, log.committed());
         }
         log.append(known == 0 ? entries : entries.subList(known, entries.size()));
     }
@@ -136,8 +138,7 @@ final class FollowerReplication {
         }
         if (!snapshot.confState().contains(raft.id)) {
             raft.trace.warn(
-                    "%x refused a snapshot whose configuration does not include it: %s",
-                    raft.id, snapshot.confState());
+                    "%x refused a snapshot whose configuration does not include it: %s", raft.id, snapshot.confState());
             return false;
         }
         if (log.matches(snapshot.index(), snapshot.term())) {

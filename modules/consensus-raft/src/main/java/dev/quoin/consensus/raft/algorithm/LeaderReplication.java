@@ -107,9 +107,7 @@ final class LeaderReplication {
      */
     boolean appendLocally(List<Entry> entries) {
         if (!reserveUncommitted(Entry.payloadSize(entries))) {
-            raft.trace.warn(
-                    "%x dropped a proposal: the limit on uncommitted bytes is reached",
-                    raft.id);
+            raft.trace.warn("%x dropped a proposal: the limit on uncommitted bytes is reached", raft.id);
             return false;
         }
         raft.log.append(entries);
@@ -462,8 +460,7 @@ final class LeaderReplication {
         }
         Snapshot snapshot = raft.log.snapshot();
         if (snapshot == null) {
-            raft.trace.debug(
-                    "%x has no snapshot ready for %x yet", raft.id, to);
+            raft.trace.debug("%x has no snapshot ready for %x yet", raft.id, to);
             return false;
         }
         if (snapshot.isEmpty()) {

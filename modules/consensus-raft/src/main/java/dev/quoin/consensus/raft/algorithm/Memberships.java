@@ -74,7 +74,8 @@ final class Memberships {
         String refusal = refusal(change);
         if (refusal != null && !raft.config.disableConfChangeValidation()) {
             raft.trace.info(
-                    "%x replaced the membership change %s with an empty entry (configuration %s): %s", raft.id, change, raft.tracker.config(), refusal);
+                    "%x replaced the membership change %s with an empty entry (configuration %s): %s",
+                    raft.id, change, raft.tracker.config(), refusal);
             return EMPTY;
         }
         raft.pendingConfIndex = index;
@@ -86,7 +87,8 @@ final class Memberships {
         boolean joint = raft.tracker.config().isJoint();
         boolean leaves = change.changes().isEmpty();
         if (raft.pendingConfIndex > applied) {
-            return "an earlier change may be pending up to index " + raft.pendingConfIndex + " (applied index " + applied + ")";
+            return "an earlier change may be pending up to index " + raft.pendingConfIndex + " (applied index "
+                    + applied + ")";
         }
         if (joint && !leaves) {
             return "the joint configuration must be left first";
@@ -109,8 +111,7 @@ final class Memberships {
             raft.trace.info("proposed to leave the joint configuration %s", raft.tracker.config());
         } else {
             raft.trace.debug(
-                    "cannot propose to leave the joint configuration %s yet: %s",
-                    raft.tracker.config(), result);
+                    "cannot propose to leave the joint configuration %s yet: %s", raft.tracker.config(), result);
         }
     }
 

@@ -82,9 +82,7 @@ public record RaftConfig(
         require(maxUncommittedSize > 0, "maxUncommittedSize must be positive");
         require(maxInflightMessages > 0, "maxInflightMessages must be positive");
         require(maxInflightBytes >= maxSizePerMessage, "maxInflightBytes must be at least maxSizePerMessage");
-        require(
-                readOnlyOption != ReadOnlyOption.LEASE_BASED || checkQuorum,
-                "lease-based reads require checkQuorum");
+        require(readOnlyOption != ReadOnlyOption.LEASE_BASED || checkQuorum, "lease-based reads require checkQuorum");
     }
 
     /**

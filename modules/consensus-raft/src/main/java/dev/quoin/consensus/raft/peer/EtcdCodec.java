@@ -64,12 +64,14 @@ public final class EtcdCodec {
                 out.optionalBytesField(EtcdFields.CONTEXT, m.transfer() ? TRANSFER : Entry.NO_DATA);
             }
             case VoteResponse m -> out.optionalFlagField(EtcdFields.REJECT, m.reject());
-            case InstallSnapshot m -> out.optionalBytesField(EtcdFields.SNAPSHOT, SnapshotFields.encode(m.snapshot(), announcement));
+            case InstallSnapshot m ->
+                out.optionalBytesField(EtcdFields.SNAPSHOT, SnapshotFields.encode(m.snapshot(), announcement));
             case Heartbeat m -> {
                 out.optionalVarintField(EtcdFields.COMMIT, m.commit());
                 out.optionalBytesField(EtcdFields.CONTEXT, EtcdFields.toEightBytesOrEmpty(m.readContext()));
             }
-            case HeartbeatResponse m -> out.optionalBytesField(EtcdFields.CONTEXT, EtcdFields.toEightBytesOrEmpty(m.readContext()));
+            case HeartbeatResponse m ->
+                out.optionalBytesField(EtcdFields.CONTEXT, EtcdFields.toEightBytesOrEmpty(m.readContext()));
             case ReadIndex m -> entry(out, Entry.proposal(EtcdFields.toEightBytes(m.requestId())));
             case ReadIndexResponse m -> {
                 out.optionalVarintField(EtcdFields.INDEX, m.index());

@@ -47,7 +47,10 @@ final class EtcdFields {
         byte[] contextBytes = Entry.NO_DATA;
         Snapshot found = Snapshot.EMPTY;
         WireReader in = new WireReader(
-                message, 0, message.length, problem -> new IllegalArgumentException("damaged etcd message: " + problem));
+                message,
+                0,
+                message.length,
+                problem -> new IllegalArgumentException("damaged etcd message: " + problem));
         while (in.nextField()) {
             switch (in.field()) {
                 case ENTRIES -> entries.add(entry(in.fieldMessage()));

@@ -276,7 +276,8 @@ final class RaftThreads {
         boolean taken = raft.offerLazily(() -> withDriver(task, () -> {}), () -> urgent || reportsAwaited);
         if (!taken && !stopping) {
             host.fatal(
-                    "the inbox of the raft thread is full", new IllegalStateException("received more reports than requests were dispatched"));
+                    "the inbox of the raft thread is full",
+                    new IllegalStateException("received more reports than requests were dispatched"));
         }
     }
 

@@ -42,9 +42,7 @@ final class EntryReader implements AutoCloseable {
         long left = maxBytes;
         for (long next = from; next < end && (left > 0 || entries.isEmpty()); ) {
             LogIndex.Range range = index.locate(next, end);
-            left = range == null
-                    ? index.addCached(next, end, left, entries)
-                    : addFromDisk(range, next, left, entries);
+            left = range == null ? index.addCached(next, end, left, entries) : addFromDisk(range, next, left, entries);
             next = from + entries.size();
         }
         return entries;
@@ -69,18 +67,22 @@ final class EntryReader implements AutoCloseable {
         return bytesLeft;
     }
 
-    private static void advanceToEntry(SegmentScanner scanner, long wanted) throws IOException, CorruptSegmentException {
+    private static void advanceToEntry(SegmentScanner scanner, long wanted)
+            throws IOException, CorruptSegmentException {
         do {
             if (!scanner.advance()) {
-                throw new CorruptSegmentException(scanner.end(), "no valid record where entry " + wanted + " should be");
+                throw new CorruptSegmentException(
+                        scanner.end(), "no valid record where entry " + wanted + " should be");
             }
         } while (!RecordHeader.isEntry(scanner.type()));
         if (scanner.bodyLong(0) != wanted) {
-            throw new CorruptSegmentException(scanner.position(), "entry " + scanner.bodyLong(0) + " where " + wanted + " should be");
+            throw new CorruptSegmentException(
+                    scanner.position(), "entry " + scanner.bodyLong(0) + " where " + wanted + " should be");
         }
     }
 
-    private static Entry decode(SegmentScanner scanner, @Nullable Seal seal) throws IOException, CorruptSegmentException {
+    private static Entry decode(SegmentScanner scanner, @Nullable Seal seal)
+            throws IOException, CorruptSegmentException {
         EntryType type = EntryType.ofCode(scanner.type() - RecordHeader.ENTRY);
         long index = scanner.bodyLong(0);
         byte[] data = scanner.bodyLength() == RecordHeader.ENTRY_PREFIX
@@ -89,7 +91,8 @@ final class EntryReader implements AutoCloseable {
         if (seal != null && data.length > 0) {
             data = seal.open(index, data);
             if (data == null) {
-                throw new CorruptSegmentException(scanner.position(), "the encrypted entry " + index + " failed authentication");
+                throw new CorruptSegmentException(
+                        scanner.position(), "the encrypted entry " + index + " failed authentication");
             }
         }
         return new Entry(scanner.bodyLong(Long.BYTES), index, type, data);

@@ -286,8 +286,8 @@ public final class LogStore implements AutoCloseable {
     private void writeEntries(List<Entry> entries) throws IOException {
         long expected = index.lastIndex() + 1;
         if (entries.getFirst().index() > expected) {
-            throw new IllegalArgumentException(
-                    "entry " + entries.getFirst().index() + " would leave a gap in the log; expected index " + expected);
+            throw new IllegalArgumentException("entry " + entries.getFirst().index()
+                    + " would leave a gap in the log; expected index " + expected);
         }
         newPoints.clear();
         TailWriter tail = segments.tail();

@@ -114,7 +114,8 @@ public final class ReadOnlyLog implements LogReader {
      * Checks the tail, allowing for a concurrent writer. A write between two reads looks like corruption, because data
      * follows a gap. If a valid record has now filled the gap, the log is shown as it was before that write.
      */
-    private void validateTail(OpenSegment tail, SegmentInput in, SegmentScanner scanner) throws IOException, CorruptSegmentException {
+    private void validateTail(OpenSegment tail, SegmentInput in, SegmentScanner scanner)
+            throws IOException, CorruptSegmentException {
         try {
             TailValidator.endOfTorn(in, tail.salt(), scanner);
         } catch (CorruptSegmentException found) {

@@ -82,7 +82,8 @@ final class Recovery {
     }
 
     private TailWriter readAll(List<Segment> sequence) throws IOException {
-        Replay replay = new Replay(files.disk().sealing(), index, sequence.getFirst().firstIndex(), false);
+        Replay replay =
+                new Replay(files.disk().sealing(), index, sequence.getFirst().firstIndex(), false);
         Integer chain = null;
         for (Segment closed : sequence.subList(0, sequence.size() - 1)) {
             chain = readClosed(closed, chain, replay);
@@ -92,7 +93,8 @@ final class Recovery {
         if (!replay.reachesBeginning()) {
             throw new ClusterException(
                     Reason.CORRUPT,
-                    "the log segment before " + sequence.getFirst().path() + " is missing: its entries are still needed");
+                    "the log segment before " + sequence.getFirst().path()
+                            + " is missing: its entries are still needed");
         }
         return tail;
     }
@@ -131,7 +133,8 @@ final class Recovery {
         }
     }
 
-    private OpenSegment open(Segment segment, SegmentInput in, @Nullable Integer chain) throws IOException, CorruptSegmentException {
+    private OpenSegment open(Segment segment, SegmentInput in, @Nullable Integer chain)
+            throws IOException, CorruptSegmentException {
         SegmentHeader header = SegmentHeader.read(in);
         if (!header.identity().equals(files.identity())) {
             throw new ClusterException(Reason.CORRUPT, foreign(segment.path(), header));

@@ -93,7 +93,8 @@ final class Replay {
     private void entry(OpenSegment segment, SegmentScanner scanner) throws IOException, CorruptSegmentException {
         long entryIndex = scanner.bodyLong(0);
         if (entryIndex > index.lastIndex() + 1) {
-            throw new CorruptSegmentException(scanner.position(), "entry " + entryIndex + " follows entry " + index.lastIndex());
+            throw new CorruptSegmentException(
+                    scanner.position(), "entry " + entryIndex + " follows entry " + index.lastIndex());
         }
         lowest = Math.min(lowest, entryIndex);
         index.placed(

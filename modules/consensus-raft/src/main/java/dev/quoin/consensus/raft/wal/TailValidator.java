@@ -39,7 +39,8 @@ final class TailValidator {
      *
      * @param scanner positioned at the last valid record
      */
-    static long endOfTorn(SegmentInput in, int salt, SegmentScanner scanner) throws IOException, CorruptSegmentException {
+    static long endOfTorn(SegmentInput in, int salt, SegmentScanner scanner)
+            throws IOException, CorruptSegmentException {
         int epoch = scanner.syncFollows() ? scanner.epoch() + 1 : scanner.epoch();
         return new TailValidator(in, salt, scanner.end(), epoch).validate();
     }
@@ -65,7 +66,8 @@ final class TailValidator {
                     && RecordHeader.isKnown(type)
                     && (flags | RecordHeader.FLAG_SYNC_FOLLOWS) == RecordHeader.FLAG_SYNC_FOLLOWS;
             if (plausible && in.isHeaderValid(at, salt)) {
-                throw new CorruptSegmentException(offset, "no valid record, but one that was synced later follows at offset " + at);
+                throw new CorruptSegmentException(
+                        offset, "no valid record, but one that was synced later follows at offset " + at);
             }
         }
     }

@@ -2,11 +2,11 @@ package dev.quoin.consensus.sharedlog.order;
 
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.consensus.sharedlog.place.Checkpoint;
+import dev.quoin.consensus.sharedlog.place.CheckpointFile;
 import dev.quoin.consensus.sharedlog.place.Claim;
 import dev.quoin.consensus.sharedlog.place.LogKey;
 import dev.quoin.consensus.sharedlog.place.Numbering;
-import dev.quoin.consensus.sharedlog.place.Checkpoint;
-import dev.quoin.consensus.sharedlog.place.CheckpointFile;
 import dev.quoin.consensus.sharedlog.record.Founding;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
@@ -67,8 +67,9 @@ public final class CheckpointStore {
         if (founding.index() != applied) {
             throw new ClusterException(
                     Reason.CORRUPT,
-                    "the shared log starts from a state at index " + founding.index() + ", but this member's state is at index "
-                            + applied + ": use a new log and start this member first");
+                    "the shared log starts from a state at index " + founding.index()
+                            + ", but this member's state is at index " + applied
+                            + ": use a new log and start this member first");
         }
         Checkpoint next = checkpoint.founded(
                 new Numbering(at, founding.index(), founding.members().size()));
@@ -87,7 +88,8 @@ public final class CheckpointStore {
 
     /** Prepares for installing a snapshot by saving a checkpoint that is valid for both the old and the new state. */
     public void replacing(Checkpoint other) throws IOException {
-        Checkpoint both = new Checkpoint(other.numbering(), checkpoint.claims(), other.index(), other.position(), 0, checkpoint.keyed());
+        Checkpoint both = new Checkpoint(
+                other.numbering(), checkpoint.claims(), other.index(), other.position(), 0, checkpoint.keyed());
         save(both.claimed(other.index(), other.claim()));
     }
 }

@@ -16,4 +16,10 @@ import dev.quoin.consensus.sharedlog.place.Numbering;
  * @param sum the checksum of the record at the position, or 0 if unknown
  */
 public record Progress(
-        long position, long applied, Numbering numbering, Membership membership, Claim claim, long heartbeats, int sum) {}
+        long position,
+        long applied,
+        Numbering numbering,
+        Membership membership,
+        Claim claim,
+        long heartbeats,
+        int sum) {}

@@ -34,7 +34,8 @@ public final class CheckpointFile {
                 return found.upTo(applied);
             }
             if (applied > 0 && found != null && found.index() > 0) {
-                throw corrupt("belongs to a state at index " + found.index() + ", but this member's state is at index " + applied);
+                throw corrupt("belongs to a state at index " + found.index() + ", but this member's state is at index "
+                        + applied);
             }
             if (applied > 0) {
                 throw corrupt("has no position in the shared log, but the state has applied index " + applied);

@@ -1,7 +1,7 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
-import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.order.CheckpointStore;
+import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import java.io.IOException;
 

@@ -50,7 +50,13 @@ record EngineOptions(
                         "Number of entries retained for lagging members when the log is trimmed.",
                         "0",
                         null)
-                .key("max-proposals", ConfigType.INTEGER, "8192", "Maximum number of requests queued for the log.", "1", "1048576")
+                .key(
+                        "max-proposals",
+                        ConfigType.INTEGER,
+                        "8192",
+                        "Maximum number of requests queued for the log.",
+                        "1",
+                        "1048576")
                 .size(
                         "max-waiting-bytes",
                         MemoryShare.atMostDefault(MemoryPart.HEAP, 4),

@@ -40,7 +40,8 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     /** True once every record that was in the log at startup has been applied. */
     private boolean caughtUp;
 
-    EngineThread(ConsensusContext context, SharedLog log, CheckpointStore checkpoint, EngineOptions options, Writer self) {
+    EngineThread(
+            ConsensusContext context, SharedLog log, CheckpointStore checkpoint, EngineOptions options, Writer self) {
         this.context = context;
         this.options = options;
         this.self = self;

@@ -34,8 +34,8 @@ final class LeaderTransfer {
         if (!leadership.isOwn()) {
             done.failed(new ClusterException(Reason.LEADER_CHANGED, "this member is not the leader"));
         } else if (!leadership.membership().voters().contains(member)) {
-            done.failed(
-                    new ClusterException(Reason.BAD_TRANSFEREE, "member " + Long.toHexString(member) + " is not a voter"));
+            done.failed(new ClusterException(
+                    Reason.BAD_TRANSFEREE, "member " + Long.toHexString(member) + " is not a voter"));
         } else {
             end(Reason.BAD_TRANSFEREE);
             pending = done;
@@ -81,8 +81,8 @@ final class LeaderTransfer {
         Completion<Void> done = pending;
         pending = null;
         if (done != null) {
-            done.failed(new ClusterException(
-                    reason, "member " + Long.toHexString(to) + " did not take over leadership"));
+            done.failed(
+                    new ClusterException(reason, "member " + Long.toHexString(to) + " did not take over leadership"));
         }
     }
 }

@@ -15,9 +15,9 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.consensus.sharedlog.order.CheckpointStore;
-import dev.quoin.consensus.sharedlog.place.LogKey;
 import dev.quoin.consensus.sharedlog.place.Checkpoint;
 import dev.quoin.consensus.sharedlog.place.CheckpointFile;
+import dev.quoin.consensus.sharedlog.place.LogKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -67,7 +67,8 @@ public final class SharedLogEngineProvider implements ConsensusProvider {
         Disk disk = context.host().disk();
         CheckpointFile file = new CheckpointFile(disk, context.directory(), context.identity());
         LogKey key = new LogKey(disk, context.directory(), context.identity().clusterId());
-        CheckpointStore checkpoint = new CheckpointStore(file, key, context.stateMachine().appliedIndex());
+        CheckpointStore checkpoint =
+                new CheckpointStore(file, key, context.stateMachine().appliedIndex());
         return new SharedLogMember(EngineOptions.of(config), context, log, checkpoint);
     }
 

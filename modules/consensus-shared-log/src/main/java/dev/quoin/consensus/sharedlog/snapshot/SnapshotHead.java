@@ -2,9 +2,9 @@ package dev.quoin.consensus.sharedlog.snapshot;
 
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.SnapshotMeta;
+import dev.quoin.consensus.sharedlog.place.Checkpoint;
 import dev.quoin.consensus.sharedlog.place.Claim;
 import dev.quoin.consensus.sharedlog.place.Numbering;
-import dev.quoin.consensus.sharedlog.place.Checkpoint;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -58,7 +58,8 @@ public record SnapshotHead(SnapshotMeta meta, long position, Numbering numbering
         try {
             byte version = in.get();
             if (version != VERSION) {
-                throw new IOException("unsupported snapshot version " + version + "; this member supports version " + VERSION);
+                throw new IOException(
+                        "unsupported snapshot version " + version + "; this member supports version " + VERSION);
             }
             long index = in.getLong();
             long term = in.getLong();

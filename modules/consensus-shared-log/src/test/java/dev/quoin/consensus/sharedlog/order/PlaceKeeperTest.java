@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.MemberIdentity;
-import dev.quoin.consensus.sharedlog.place.LogKey;
 import dev.quoin.consensus.sharedlog.place.CheckpointFile;
+import dev.quoin.consensus.sharedlog.place.LogKey;
 import dev.quoin.testkit.host.SimDisk;
 import dev.quoin.testkit.host.SimSealing;
 import java.io.IOException;
@@ -20,7 +20,8 @@ class PlaceKeeperTest {
     private final SimDisk disk = new SimDisk(new SplittableRandom(1));
 
     private CheckpointStore open() {
-        return new CheckpointStore(new CheckpointFile(disk, FOLDER, new MemberIdentity(7, 2)), new LogKey(disk, FOLDER, 7), 0);
+        return new CheckpointStore(
+                new CheckpointFile(disk, FOLDER, new MemberIdentity(7, 2)), new LogKey(disk, FOLDER, 7), 0);
     }
 
     /** A member without the key would propose a new one and write records that the others cannot read. */

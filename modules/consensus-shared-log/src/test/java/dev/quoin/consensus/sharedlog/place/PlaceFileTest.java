@@ -58,7 +58,9 @@ class PlaceFileTest {
         assertThat(place.resume(40)).as("later records have no effect").isEqualTo(33);
         assertThat(place.resume(50)).isEqualTo(NUMBERING.positionOf(50));
         assertThat(place.resume(35)).as("an older state").isEqualTo(NUMBERING.positionOf(35));
-        assertThat(place.resume(11)).as("the founding record was partly applied").isEqualTo(1);
+        assertThat(place.resume(11))
+                .as("the founding record was partly applied")
+                .isEqualTo(1);
         assertThat(NUMBERING.indexOf(3)).as("after three founding members").isEqualTo(14);
     }
 

@@ -128,7 +128,10 @@ class EncryptionTest {
         cluster.member(2).start();
         cluster.proposeAndAwait(cluster.awaitLeader(), "secret");
         late.start();
-        simulation.runUntil("the member reports the problem", () -> late.node().trouble().contains("under the key a"), SimCluster.PATIENCE);
+        simulation.runUntil(
+                "the member reports the problem",
+                () -> late.node().trouble().contains("under the key a"),
+                SimCluster.PATIENCE);
         assertThat(late.node().trouble()).contains("the shared log");
         assertThat(SimCluster.commandsOf(late)).isEmpty();
         restart(late, true, "b", "a");

@@ -129,7 +129,8 @@ class OutageTest {
         leader.host().resume();
         cluster.proposeAndAwait(next, "d");
         cluster.awaitAgreement();
-        simulation.runUntil("the proposal is dropped", () -> late.dropped().equals("LEADER_CHANGED"), SimCluster.PATIENCE);
+        simulation.runUntil(
+                "the proposal is dropped", () -> late.dropped().equals("LEADER_CHANGED"), SimCluster.PATIENCE);
         assertThat(SimCluster.commandsOf(next)).containsExactly("a", "b", "c", "d");
     }
 

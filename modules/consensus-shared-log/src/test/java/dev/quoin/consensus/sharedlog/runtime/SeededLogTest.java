@@ -92,7 +92,9 @@ class SeededLogTest {
         SimMember newer = cluster.member(2);
         newer.start();
         simulation.runUntil(
-                "the member reports the problem", () -> newer.node().trouble().contains("start this member first"), SimCluster.PATIENCE);
+                "the member reports the problem",
+                () -> newer.node().trouble().contains("start this member first"),
+                SimCluster.PATIENCE);
         assertThat(SimCluster.commandsOf(newer)).containsExactly("a", "b", "c");
     }
 

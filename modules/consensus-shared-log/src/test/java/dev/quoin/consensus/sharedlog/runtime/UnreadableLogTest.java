@@ -35,7 +35,9 @@ class UnreadableLogTest {
                 () -> leader.node().trouble().contains("under the key"),
                 SimCluster.PATIENCE);
         simulation.runUntil(
-                "another member takes over", () -> encrypting.node().status().leaderId() == encrypting.id(), SimCluster.PATIENCE);
+                "another member takes over",
+                () -> encrypting.node().status().leaderId() == encrypting.id(),
+                SimCluster.PATIENCE);
         simulation.runUntil(
                 "the old leader reports no leader", () -> leader.node().status().leaderId() == 0, SimCluster.PATIENCE);
     }

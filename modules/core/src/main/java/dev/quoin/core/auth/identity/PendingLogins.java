@@ -48,8 +48,8 @@ public final class PendingLogins implements AutoCloseable {
      * @return false if too many calls are waiting; the task then does not run
      */
     public boolean await(Call call, Runnable task) {
-        Waiting one =
-                new Waiting(call, authentication.requiredIndex(call), host.clock().nanoTime() + timeoutNanos, task);
+        Waiting one = new Waiting(
+                call, authentication.requiredIndex(call), host.clock().nanoTime() + timeoutNanos, task);
         synchronized (this) {
             if (waiting.size() >= MAX_WAITING) {
                 return false;

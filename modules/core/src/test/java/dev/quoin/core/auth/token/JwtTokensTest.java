@@ -100,7 +100,9 @@ class JwtTokensTest {
         KeyPair second = pair("ES256");
         write("priv", privatePem(second));
         host.simulation().runFor(LOOK);
-        assertThat(tokens.validate(old, 1)).as("only one of the two key files has changed").isNotNull();
+        assertThat(tokens.validate(old, 1))
+                .as("only one of the two key files has changed")
+                .isNotNull();
         write("pub", publicPem(second));
         host.simulation().runFor(LOOK);
         assertThat(tokens.validate(old, 1)).as("signed by the old key").isNull();

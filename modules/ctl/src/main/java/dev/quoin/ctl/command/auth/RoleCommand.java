@@ -17,7 +17,8 @@ import java.util.Locale;
 /** The {@code role} command and its subcommands. */
 public final class RoleCommand {
     private static final Flag PREFIX = Flag.bool("prefix", "match all keys with this prefix");
-    private static final Flag FROM_KEY = Flag.bool("from-key", "match all keys greater than or equal to this key, in byte order");
+    private static final Flag FROM_KEY =
+            Flag.bool("from-key", "match all keys greater than or equal to this key, in byte order");
 
     private RoleCommand() {}
 
@@ -37,7 +38,10 @@ public final class RoleCommand {
                                         "Grants a permission to a role")
                                 .flags(PREFIX, FROM_KEY)
                                 .does(arguments -> grant(new Run(arguments))),
-                        new Command("revoke-permission", "<role name> <key> [endkey]", "Revokes a permission from a role")
+                        new Command(
+                                        "revoke-permission",
+                                        "<role name> <key> [endkey]",
+                                        "Revokes a permission from a role")
                                 .flags(PREFIX, FROM_KEY)
                                 .does(arguments -> revoke(new Run(arguments))));
     }

@@ -22,7 +22,9 @@ public final class UserCommand {
                                 .flags(
                                         Flag.on("interactive", "prompt for the password; if false, read it from stdin"),
                                         Flag.string("new-user-password", "", "the password of the new user"),
-                                        Flag.bool("no-password", "create a user that authenticates only with a certificate"))
+                                        Flag.bool(
+                                                "no-password",
+                                                "create a user that authenticates only with a certificate"))
                                 .does(arguments -> add(new Run(arguments))),
                         new Command("delete", "<user name>", "Deletes a user")
                                 .does(arguments -> delete(new Run(arguments))),

@@ -39,8 +39,7 @@ public final class CheckCommand {
                         new Command("perf", "[options]", "Checks write throughput and latency for 60 seconds")
                                 .flags(
                                         LOAD,
-                                        Flag.string(
-                                                "prefix", "/etcdctl-check-perf/", "prefix of the written keys"),
+                                        Flag.string("prefix", "/etcdctl-check-perf/", "prefix of the written keys"),
                                         COMPACT,
                                         DEFRAGMENT)
                                 .does(arguments -> PerfCheck.run(new Run(arguments), load(new Run(arguments)))),
@@ -48,9 +47,7 @@ public final class CheckCommand {
                                 .flags(
                                         LOAD,
                                         Flag.string(
-                                                "prefix",
-                                                "/etcdctl-check-datascale/",
-                                                "prefix of the written keys"),
+                                                "prefix", "/etcdctl-check-datascale/", "prefix of the written keys"),
                                         COMPACT,
                                         DEFRAGMENT)
                                 .does(arguments -> DatascaleCheck.run(new Run(arguments), load(new Run(arguments)))));

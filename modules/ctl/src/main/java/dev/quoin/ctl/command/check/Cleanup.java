@@ -48,7 +48,8 @@ final class Cleanup {
                 .setKey(range.key())
                 .setRangeEnd(range.end())
                 .build();
-        long revision = client.call(EtcdMethods.KV_DELETE_RANGE, delete, DeleteRangeResponse.class, Deadline.in(TIMEOUT))
+        long revision = client.call(
+                        EtcdMethods.KV_DELETE_RANGE, delete, DeleteRangeResponse.class, Deadline.in(TIMEOUT))
                 .getHeader()
                 .getRevision();
         if (run.flags().on("auto-compact")) {

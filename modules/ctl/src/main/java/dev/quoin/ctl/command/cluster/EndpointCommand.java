@@ -29,10 +29,9 @@ public final class EndpointCommand {
                         new Command("health", "", "Checks the health of each endpoint")
                                 .does(arguments -> HealthCheck.run(new Run(arguments))),
                         new Command("status", "", "Prints the status of each endpoint")
-                                .describe(
-                                        "Prints the status of each endpoint. The simple format prints the "
-                                + "endpoint, ID, versions, sizes, whether it is the leader or a learner, "
-                                + "term, indexes, errors and downgrade status, separated by commas.")
+                                .describe("Prints the status of each endpoint. The simple format prints the "
+                                        + "endpoint, ID, versions, sizes, whether it is the leader or a learner, "
+                                        + "term, indexes, errors and downgrade status, separated by commas.")
                                 .does(arguments -> status(new Run(arguments))),
                         new Command("hashkv", "", "Prints the hash of the history at each endpoint")
                                 .inheritedFlags(Flag.number("rev", 0, "the last revision to hash (0 for the newest)"))
@@ -59,7 +58,8 @@ public final class EndpointCommand {
         HashKVRequest request = HashKVRequest.newBuilder()
                 .setRevision(run.flags().number("rev"))
                 .build();
-        Results<HashKVResponse> results = query(run, "hash", EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class);
+        Results<HashKVResponse> results =
+                query(run, "hash", EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class);
         run.printer().hashKv(results.responses());
         if (!results.failure().isEmpty()) {
             throw ExitException.of(ExitCode.ERROR, results.failure());

@@ -26,19 +26,17 @@ public final class MemberCommand {
                 .with(
                         new Command("add", "<memberName> [options]", "Adds a member to the cluster")
                                 .flags(
-                                        Flag.string(
-                                                "peer-urls", "", "comma-separated peer URLs of the member"),
+                                        Flag.string("peer-urls", "", "comma-separated peer URLs of the member"),
                                         Flag.bool("learner", "add the member as a non-voting learner"))
                                 .does(arguments -> add(new Run(arguments))),
                         new Command("remove", "<memberID>", "Removes a member from the cluster")
                                 .does(arguments -> remove(new Run(arguments))),
                         new Command("update", "<memberID> [options]", "Changes the peer URLs of a member")
-                                .flags(Flag.string(
-                                        "peer-urls", "", "comma-separated peer URLs of the member"))
+                                .flags(Flag.string("peer-urls", "", "comma-separated peer URLs of the member"))
                                 .does(arguments -> update(new Run(arguments))),
                         new Command("list", "", "Lists the members of the cluster")
                                 .describe("Lists the members of the cluster. The simple format prints each "
-                                + "member's ID, status, name, peer and client URLs, and whether "
+                                        + "member's ID, status, name, peer and client URLs, and whether "
                                         + "it is a learner.")
                                 .flags(Flag.string("consistency", "l", "linearizable (l) or serializable (s)"))
                                 .does(arguments -> list(new Run(arguments))),

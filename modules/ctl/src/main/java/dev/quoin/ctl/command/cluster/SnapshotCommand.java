@@ -28,7 +28,7 @@ public final class SnapshotCommand {
                                 "encrypt-with",
                                 "",
                                 "key file whose first key encrypts the snapshot; "
-                                + "pass it to quoinutl with --decrypt-with"))
+                                        + "pass it to quoinutl with --decrypt-with"))
                         .does(arguments -> save(new Run(arguments))));
     }
 

@@ -1,9 +1,9 @@
 package dev.quoin.ctl.command.cluster;
 
 import dev.quoin.cli.print.Progress;
-import dev.quoin.ctl.client.ResponseStream;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.Deadline;
+import dev.quoin.ctl.client.ResponseStream;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.text.Reason;
 import dev.quoin.protocol.method.EtcdMethods;

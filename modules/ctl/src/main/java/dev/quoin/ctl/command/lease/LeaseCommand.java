@@ -30,7 +30,10 @@ public final class LeaseCommand {
                                 .flags(Flag.bool("keys", "print the keys attached to the lease"))
                                 .does(arguments -> timeToLive(new Run(arguments))),
                         new Command("list", "", "Lists the leases").does(arguments -> list(new Run(arguments))),
-                        new Command("keep-alive", "[options] <leaseID>", "Keeps a lease alive until it expires or is revoked")
+                        new Command(
+                                        "keep-alive",
+                                        "[options] <leaseID>",
+                                        "Keeps a lease alive until it expires or is revoked")
                                 .flags(Flag.bool("once", "renew the lease once and exit"))
                                 .does(arguments -> keepAlive(new Run(arguments))));
     }

@@ -29,7 +29,10 @@ public final class LockCommand {
     private LockCommand() {}
 
     public static Command command() {
-        return new Command("lock", "<lockname> [exec-command arg1 arg2 ...]", "Acquires a lock, and optionally runs a command under it")
+        return new Command(
+                        "lock",
+                        "<lockname> [exec-command arg1 arg2 ...]",
+                        "Acquires a lock, and optionally runs a command under it")
                 .in(Groups.CONCURRENCY)
                 .flags(Flag.number("ttl", SECONDS, "seconds until the lock is released if this process dies"))
                 .does(arguments -> lock(new Run(arguments)));

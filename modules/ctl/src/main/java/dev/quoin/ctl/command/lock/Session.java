@@ -1,8 +1,8 @@
 package dev.quoin.ctl.command.lock;
 
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.KeepAlive;
 import dev.quoin.ctl.client.Deadline;
+import dev.quoin.ctl.client.KeepAlive;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;

@@ -23,7 +23,9 @@ record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
         for (int i = 1; i < ATTEMPTS && !comparison.isPossible(); i++) {
             comparison = of(
                     run,
-                    members.stream().map(seen -> MemberState.of(run, seen.member())).toList());
+                    members.stream()
+                            .map(seen -> MemberState.of(run, seen.member()))
+                            .toList());
         }
         return comparison.blockers();
     }
@@ -56,9 +58,8 @@ record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
             return failures;
         }
         if (!isPossible()) {
-            return List.of(
-                    "the hashes cannot be compared, because the members have "
-                            + "different compact revisions: put a key, and try again");
+            return List.of("the hashes cannot be compared, because the members have "
+                    + "different compact revisions: put a key, and try again");
         }
         return allHaveSame(HashKVResponse::getHash)
                 ? List.of()

@@ -45,8 +45,10 @@ final class MembershipComparison {
             found.add("the members disagree on the membership: " + String.join("; ", views));
         }
         // The API does not show Raft's voters. A member that counts too few of them elects itself.
-        List<String> leaders =
-                members.stream().filter(MemberState::isLeader).map(MemberState::name).toList();
+        List<String> leaders = members.stream()
+                .filter(MemberState::isLeader)
+                .map(MemberState::name)
+                .toList();
         if (leaders.size() > 1) {
             found.add("the cluster has more than one leader: " + String.join(", ", leaders));
         }

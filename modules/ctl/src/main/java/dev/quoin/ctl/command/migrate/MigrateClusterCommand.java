@@ -59,7 +59,8 @@ public final class MigrateClusterCommand {
                 run.out().println("All members are " + wanted.text + ".");
                 return;
             }
-            MigrationStep.print(run, next, survey, wanted, supervisor, version.isEmpty() ? survey.etcdVersion() : version);
+            MigrationStep.print(
+                    run, next, survey, wanted, supervisor, version.isEmpty() ? survey.etcdVersion() : version);
             if (run.flags().on("check")) {
                 return;
             }

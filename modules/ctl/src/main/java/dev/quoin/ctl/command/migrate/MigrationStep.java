@@ -9,7 +9,8 @@ import java.io.PrintStream;
 final class MigrationStep {
     private MigrationStep() {}
 
-    static void print(Run run, MemberState member, ClusterState survey, Program wanted, Supervisor supervisor, String version) {
+    static void print(
+            Run run, MemberState member, ClusterState survey, Program wanted, Supervisor supervisor, String version) {
         PrintStream out = run.out();
         out.println();
         out.println("On the machine of " + member.name() + ", "

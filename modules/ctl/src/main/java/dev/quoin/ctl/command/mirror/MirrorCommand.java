@@ -34,8 +34,7 @@ public final class MirrorCommand {
                         Flag.bool("no-dest-prefix", "strip the prefix at the destination"),
                         Flag.string("dest-cert", "", "client certificate file for the destination"),
                         Flag.string("dest-key", "", "private key file for --dest-cert"),
-                        Flag.string(
-                                "dest-cacert", "", "CA certificate file that verifies the destination"),
+                        Flag.string("dest-cacert", "", "CA certificate file that verifies the destination"),
                         Flag.on(
                                 "dest-insecure-transport",
                                 "connect without TLS to a destination whose URL has no https"),
@@ -66,7 +65,8 @@ public final class MirrorCommand {
                         "",
                         flags.on("dest-insecure-transport"),
                         false),
-                ConfigReader.resolveCredentials(flags.text("dest-user"), flags.text("dest-password"), "", "Destination Password: "));
+                ConfigReader.resolveCredentials(
+                        flags.text("dest-user"), flags.text("dest-password"), "", "Destination Password: "));
         try (Client destination = run.open(to);
                 Client source = run.open()) {
             new Mirror(run, source, destination).run();

@@ -9,10 +9,10 @@ import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.text.Raw;
-import dev.quoin.ctl.client.ResponseStream;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.ClientConfig;
 import dev.quoin.ctl.client.Deadline;
+import dev.quoin.ctl.client.ResponseStream;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
@@ -49,11 +49,10 @@ public final class RecordCommand {
 
     public static Command command() {
         return new Command("record", "[options]", "Prints the requests that a member applies, as JSON lines")
-                .describe(
-                        "Prints every request that changes keys or leases as it is applied, until the "
-                                + "command is interrupted. The first endpoint is recorded and must be a Quoin "
-                                + "member. The first line has the start revision. The last line has the hash of "
-                                + "all keys, which replay compares. Only root may record.")
+                .describe("Prints every request that changes keys or leases as it is applied, until the "
+                        + "command is interrupted. The first endpoint is recorded and must be a Quoin "
+                        + "member. The first line has the start revision. The last line has the hash of "
+                        + "all keys, which replay compares. Only root may record.")
                 .example("quoinctl record --for=10m > traffic.jsonl")
                 .in(Groups.OVERVIEW)
                 .flags(
@@ -125,7 +124,8 @@ public final class RecordCommand {
                 print((withValues ? request : request.withTakenBranch()).json(withValues));
             }
         } catch (InvalidProtocolBufferException e) {
-            throw ExitException.of(ExitCode.ERROR, "entry " + recorded.getIndex() + " cannot be read: " + e.getMessage());
+            throw ExitException.of(
+                    ExitCode.ERROR, "entry " + recorded.getIndex() + " cannot be read: " + e.getMessage());
         }
     }
 

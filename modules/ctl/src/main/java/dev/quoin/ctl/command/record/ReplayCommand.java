@@ -16,12 +16,11 @@ public final class ReplayCommand {
 
     public static Command command() {
         return new Command("replay", "[options] <file>", "Replays recorded requests and compares the results")
-                .describe(
-                        "Sends a recording to the etcd or Quoin cluster at --endpoints, at the "
-                                + "recorded pace. Compares the responses and the final hash of all keys, "
-                                + "and exits with code 1 if anything differs. Requests that the target "
-                                + "already includes are skipped, so a recording can follow a restored "
-                                + "snapshot. If the file is -, reads standard input.")
+                .describe("Sends a recording to the etcd or Quoin cluster at --endpoints, at the "
+                        + "recorded pace. Compares the responses and the final hash of all keys, "
+                        + "and exits with code 1 if anything differs. Requests that the target "
+                        + "already includes are skipped, so a recording can follow a restored "
+                        + "snapshot. If the file is -, reads standard input.")
                 .example("quoinctl --endpoints=127.0.0.1:22379 replay --speed=0 traffic.jsonl")
                 .in(Groups.OVERVIEW)
                 .flags(
@@ -30,7 +29,7 @@ public final class ReplayCommand {
                                 "in-flight",
                                 1,
                                 "maximum number of concurrent requests; above 1, requests on different "
-                                + "keys may be reordered, and revisions and hashes are not compared"))
+                                        + "keys may be reordered, and revisions and hashes are not compared"))
                 .does(arguments -> replay(new Run(arguments)));
     }
 

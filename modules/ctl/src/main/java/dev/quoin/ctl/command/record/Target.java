@@ -100,7 +100,8 @@ final class Target {
 
     /** Returns the revision in a response's header. */
     static long revision(Message response) {
-        return ((ResponseHeader) response.getField(response.getDescriptorForType().findFieldByName("header")))
+        return ((ResponseHeader)
+                        response.getField(response.getDescriptorForType().findFieldByName("header")))
                 .getRevision();
     }
 }

@@ -33,8 +33,7 @@ public final class ContextsCommand {
                                 .describe("Stores the global flags that are given, such as --endpoints and --user, "
                                         + "under a name. The file is readable by its owner only.")
                                 .does(ContextsCommand::set),
-                        new Command("use", "<name>", "Sets the default context")
-                                .does(ContextsCommand::use),
+                        new Command("use", "<name>", "Sets the default context").does(ContextsCommand::use),
                         new Command("show", "<name>", "Shows a context, without its secrets")
                                 .does(ContextsCommand::show),
                         new Command("remove", "<name>", "Removes a context").does(ContextsCommand::remove));
@@ -123,8 +122,7 @@ public final class ContextsCommand {
 
     private static void expect(boolean found, String name) {
         if (!found) {
-            throw ExitException.badArguments(
-                    "no context " + Raw.ofText(name) + ": see contexts list");
+            throw ExitException.badArguments("no context " + Raw.ofText(name) + ": see contexts list");
         }
     }
 }

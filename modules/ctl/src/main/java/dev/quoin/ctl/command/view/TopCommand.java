@@ -71,8 +71,7 @@ public final class TopCommand {
         return busy == null ? List.of() : busy.lines();
     }
 
-    private static void once(
-            Run run, Sampler sampler, @Nullable BusyPrefixes busy, Duration interval, Duration timeout)
+    private static void once(Run run, Sampler sampler, @Nullable BusyPrefixes busy, Duration interval, Duration timeout)
             throws InterruptedException {
         Sample first = sampler.take(timeout, timeout);
         TimeUnit.NANOSECONDS.sleep(interval.toNanos());

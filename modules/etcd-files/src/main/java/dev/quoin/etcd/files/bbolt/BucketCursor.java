@@ -124,7 +124,8 @@ public final class BucketCursor {
             }
         }
         if (path.size() >= Format.MAX_DEPTH) {
-            throw new BboltException(file.path(), page.id(), "is nested too deeply, expected at most " + Format.MAX_DEPTH);
+            throw new BboltException(
+                    file.path(), page.id(), "is nested too deeply, expected at most " + Format.MAX_DEPTH);
         }
         boolean last = parent.at + 1 == page.count();
         enter(file.page(child), page.key(parent.at), last ? parent.below : page.key(parent.at + 1));

@@ -37,9 +37,7 @@ final class PageReader {
         ByteBuffer first = file.read(position, pageSize);
         if (first.getLong(0) != id) {
             throw new BboltException(
-                    file.path(),
-                    id,
-                    "has page ID " + Long.toUnsignedString(first.getLong(0)) + ", expected " + id);
+                    file.path(), id, "has page ID " + Long.toUnsignedString(first.getLong(0)) + ", expected " + id);
         }
         long overflow = Integer.toUnsignedLong(first.getInt(12));
         if (overflow >= file.meta().pages() - id) {
@@ -126,8 +124,8 @@ final class PageReader {
                 ? Long.MAX_VALUE
                 : Format.PAGE_HEADER + Long.BYTES * (ids + (count() == Format.MANY ? 1 : 0));
         if (size > Math.min(capacity, MAX_BYTES)) {
-            throw damaged(
-                    "lists " + Long.toUnsignedString(ids) + " free pages, expected no more than fit in " + capacity + " bytes");
+            throw damaged("lists " + Long.toUnsignedString(ids) + " free pages, expected no more than fit in "
+                    + capacity + " bytes");
         }
         return (int) Math.max(size, Format.PAGE_HEADER + Long.BYTES);
     }

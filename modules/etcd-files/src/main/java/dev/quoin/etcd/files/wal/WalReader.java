@@ -81,8 +81,8 @@ final class WalReader implements Closeable {
     /** Checks that a file starts with the final checksum of the previous file. */
     private void link(Record record) throws WalException {
         if (crc.value() != 0 && crc.value() != record.getCrc()) {
-            throw damaged(
-                    "checksum is " + hex(record.getCrc()) + ", expected " + hex(crc.value()) + " from the previous file");
+            throw damaged("checksum is " + hex(record.getCrc()) + ", expected " + hex(crc.value())
+                    + " from the previous file");
         }
         crc.value(record.getCrc());
     }

@@ -131,6 +131,7 @@ public record Brokers(List<String> servers, String client, Duration timeout, Map
     /** Wraps a Kafka error in an exception that names the brokers. */
     public ClusterException failure(Reason reason, Throwable cause) {
         String message = String.valueOf(cause.getMessage()).lines().findFirst().orElse("no response");
-        return new ClusterException(reason, String.valueOf(failure(reason, message).getMessage()), cause);
+        return new ClusterException(
+                reason, String.valueOf(failure(reason, message).getMessage()), cause);
     }
 }

@@ -71,7 +71,10 @@ public final class Gateway {
         return switch (method) {
             case ApiMethod.Unary unary ->
                 socket
-                        ? refused(exchange, StatusCode.UNIMPLEMENTED, "not a streaming method: send the request without WebSocket")
+                        ? refused(
+                                exchange,
+                                StatusCode.UNIMPLEMENTED,
+                                "not a streaming method: send the request without WebSocket")
                         : isTooLong(exchange)
                                 ? tooLong(exchange)
                                 : new UnaryCall(exchange, head, unary.handler(), maxBodyBytes(), responses.share());

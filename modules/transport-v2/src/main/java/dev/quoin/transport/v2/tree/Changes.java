@@ -36,7 +36,10 @@ public final class Changes {
         if (writeRequest.compares()) {
             return write(api, writeRequest.path(), snapshot -> Write.swap(snapshot, writeRequest));
         }
-        return write(api, writeRequest.path(), snapshot -> exists == null ? Write.set(snapshot, writeRequest) : update(api, snapshot, writeRequest));
+        return write(
+                api,
+                writeRequest.path(),
+                snapshot -> exists == null ? Write.set(snapshot, writeRequest) : update(api, snapshot, writeRequest));
     }
 
     /** Plans an update. The contents of a directory expire with it, so they must follow a change of its TTL. */
@@ -98,7 +101,8 @@ public final class Changes {
             } else if (node.isDir() && !writeRequest.dir() && !writeRequest.recursive()) {
                 throw new V2Error(V2Error.NOT_FILE, writeRequest.path(), snapshot.revision());
             }
-            TxnResponse response = api.call(EtcdMethods.KV_TXN, deletion(snapshot, node, writeRequest), TxnResponse.class);
+            TxnResponse response =
+                    api.call(EtcdMethods.KV_TXN, deletion(snapshot, node, writeRequest), TxnResponse.class);
             long revision = response.getHeader().getRevision();
             if (response.getSucceeded()) {
                 return Write.deleted(node, writeRequest.compares() ? "compareAndDelete" : "delete", revision);

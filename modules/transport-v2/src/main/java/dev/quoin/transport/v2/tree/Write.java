@@ -33,7 +33,14 @@ final class Write {
     private final List<Node> along = new ArrayList<>();
     private long expires;
 
-    private Write(PathSnapshot snapshot, WriteRequest writeRequest, String action, boolean dir, String value, long created, @Nullable Node before) {
+    private Write(
+            PathSnapshot snapshot,
+            WriteRequest writeRequest,
+            String action,
+            boolean dir,
+            String value,
+            long created,
+            @Nullable Node before) {
         this.snapshot = snapshot;
         this.writeRequest = writeRequest;
         this.action = action;
@@ -143,7 +150,8 @@ final class Write {
             Entry entry = new Entry(true, "create", 0, 0, true, "");
             txn.addSuccess(put(missing, entry, ending == null ? 0 : ending.lease()));
         }
-        txn.addSuccess(put(writeRequest.path(), new Entry(dir, action, created, expires, writeRequest.refresh(), value), lease));
+        txn.addSuccess(put(
+                writeRequest.path(), new Entry(dir, action, created, expires, writeRequest.refresh(), value), lease));
         for (Node node : along) {
             Entry old = node.entry();
             Entry same = new Entry(old.dir(), old.action(), node.created(), 0, true, old.value());

@@ -40,8 +40,7 @@ record AcceptedDifference(Which steps, String notCompared, String reason) {
                     (step, compactions) -> step.request() instanceof MemberUpdateRequest update
                             && update.getPeerURLsList().stream().noneMatch(url -> url.startsWith("http")),
                     NOT_TAKEN,
-                    "Quoin validates member URLs first; etcd accepts any text as a URL, or"
-                            + " none"),
+                    "Quoin validates member URLs first; etcd accepts any text as a URL, or" + " none"),
             new AcceptedDifference(
                     (step, compactions) -> step.toString().contains("keys_only: true"),
                     " lease: \\d+",

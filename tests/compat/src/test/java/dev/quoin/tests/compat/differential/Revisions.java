@@ -45,7 +45,8 @@ final class Revisions {
     /** Returns the revision in the response header, or 0 if there is no header. */
     static long headerRevision(Message response) {
         FieldDescriptor header = response.getDescriptorForType().findFieldByName("header");
-        return header != null && response.getField(header) instanceof dev.quoin.protocol.rpc.ResponseHeader headerRevision
+        return header != null
+                        && response.getField(header) instanceof dev.quoin.protocol.rpc.ResponseHeader headerRevision
                 ? headerRevision.getRevision()
                 : 0;
     }

@@ -106,7 +106,8 @@ final class HttpRecorder implements AutoCloseable {
                     .timeout(TIMEOUT)
                     .POST(HttpRequest.BodyPublishers.ofString(json))
                     .build();
-            HttpResponse<java.io.InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<java.io.InputStream> response =
+                    client.send(request, HttpResponse.BodyHandlers.ofInputStream());
             lines.addAll(head(response));
             try (BufferedReader body =
                     new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {

@@ -127,9 +127,7 @@ final class MixedCluster implements AutoCloseable {
         String id = Long.toHexString(members().status(name).getHeader().getMemberId());
         Node leaving = nodes.remove(name);
         List<String> removing = words(endpoints(), "member", "remove", id);
-        until(
-                name + " is removed",
-                () -> new Command(removing).run("", TIMEOUT).exitCode() == 0);
+        until(name + " is removed", () -> new Command(removing).run("", TIMEOUT).exitCode() == 0);
         leaving.awaitEnd();
         portsByName.remove(name);
     }

@@ -96,7 +96,10 @@ class SnapshotMistakesIT {
         Path zstd = Files.write(folder.resolve("snapshot.db"), new byte[] {0x28, (byte) 0xB5, 0x2F, (byte) 0xFD, 0});
         says("../quoinutl", gzip + " is compressed or archived (gzip): unpack it first", restore(gzip));
         says("../quoinutl", zstd + " is compressed or archived (zstd): unpack it first", restore(zstd));
-        says("../quoinutl", gzip + " is compressed or archived (gzip): unpack it first", List.of("hashkv", gzip.toString()));
+        says(
+                "../quoinutl",
+                gzip + " is compressed or archived (gzip): unpack it first",
+                List.of("hashkv", gzip.toString()));
         says(
                 "../quoinutl",
                 gzip + " is compressed or archived (gzip): unpack it first",

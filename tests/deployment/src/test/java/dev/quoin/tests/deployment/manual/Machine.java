@@ -92,7 +92,8 @@ final class Machine implements AutoCloseable {
     /** Sources the commands from a file, so that none of them reads later commands from stdin. */
     private void type(String commands) throws IOException {
         String end = "-- end of " + ++typed;
-        Path file = Files.writeString(pathMapper.root(name).resolve("commands-" + typed), pathMapper.on(name, commands));
+        Path file =
+                Files.writeString(pathMapper.root(name).resolve("commands-" + typed), pathMapper.on(name, commands));
         shell.type(". '" + file + "' </dev/null");
         shell.type("echo '" + end + "'");
         shell.output().awaitLine(end::equals, TIMEOUT, "the end of these commands on " + name + ":\n" + commands);

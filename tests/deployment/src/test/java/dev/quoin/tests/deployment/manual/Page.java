@@ -11,9 +11,8 @@ import java.util.regex.Pattern;
 /**
  * Parses the shell commands from the {@code sh} code blocks of a manual page.
  *
- * <p>A line such as {@code # on m2 and m3} selects the machines for the following commands, and
- * {@code # on each machine} selects all three. The default is m1. A following block without a language has the expected
- * output.
+ * <p>A line such as {@code # on m2 and m3} selects the machines for the following commands, and {@code # on each
+ * machine} selects all three. The default is m1. A following block without a language has the expected output.
  */
 public final class Page {
     private static final Path FOLDER = Path.of("../../docs");

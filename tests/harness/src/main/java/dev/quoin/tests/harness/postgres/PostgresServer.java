@@ -99,9 +99,7 @@ public final class PostgresServer implements AutoCloseable {
     public void start() {
         BackgroundCommand started = directory.server();
         process = started;
-        started.errors()
-                .awaitLine(
-                        line -> line.contains("ready to accept"), TIMEOUT, "PostgreSQL's ready message");
+        started.errors().awaitLine(line -> line.contains("ready to accept"), TIMEOUT, "PostgreSQL's ready message");
     }
 
     /** Kills the server. Unsynced writes survive, because the operating system keeps running. */

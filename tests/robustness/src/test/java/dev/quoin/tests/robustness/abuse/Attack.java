@@ -49,8 +49,9 @@ enum Attack {
     RENEGOTIATION(4, 0) {
         @Override
         void once(Target target) throws IOException {
-            try (SSLSocket socket = (SSLSocket)
-                    Target.TRUST_ALL.getSocketFactory().createSocket(target.plain(), "127.0.0.1", target.port(), true)) {
+            try (SSLSocket socket = (SSLSocket) Target.TRUST_ALL
+                    .getSocketFactory()
+                    .createSocket(target.plain(), "127.0.0.1", target.port(), true)) {
                 socket.setEnabledProtocols(new String[] {"TLSv1.2"});
                 socket.setSoTimeout(TIMEOUT_MILLIS);
                 while (true) {

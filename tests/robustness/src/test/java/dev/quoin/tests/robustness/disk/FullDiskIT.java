@@ -93,7 +93,8 @@ class FullDiskIT {
 
     private NodeSpec spec(Path small, String... backendAndLayout) {
         String layout = backendAndLayout[1];
-        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), (layout.equals("log") ? directory : small).resolve("data"))
+        NodeSpec spec = NodeSpec.of(
+                        ServerProgram.underTest(), (layout.equals("log") ? directory : small).resolve("data"))
                 .flag("--backend", backendAndLayout[0]);
         if (layout.equals("log") || layout.equals("store")) {
             spec.flag(

@@ -56,8 +56,8 @@ class OverloadIT {
 
     @Test
     void keepsLeasesAndWritesUnderOverload() {
-        NodeSpec spec =
-                NodeSpec.of(ServerProgram.underTest(), directory.resolve("data")).withBothCompilers();
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"))
+                .withBothCompilers();
         Map<ByteString, Long> acknowledged = new HashMap<>();
         try (Node node = spec.start();
                 ApiClient client = ApiClient.withOwnEventLoop(node.ports(), TIMEOUT);
@@ -78,7 +78,9 @@ class OverloadIT {
             assertThat(new ProcessMemory(node).peakMib()).as("MiB in memory").isLessThan(RESIDENT_MIB);
             assertThat(served).as("puts a second, of %s at best", best).isGreaterThanOrEqualTo(best * BAR);
             if (BAR > 0) {
-                assertThat(monitor.slowest.get()).as("slowest health check in ns").isLessThan(1_000_000_000L);
+                assertThat(monitor.slowest.get())
+                        .as("slowest health check in ns")
+                        .isLessThan(1_000_000_000L);
             }
             acknowledged.putAll(crowd.acknowledged());
             requireAll(client, acknowledged);

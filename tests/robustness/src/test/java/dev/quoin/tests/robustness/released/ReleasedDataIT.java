@@ -99,7 +99,8 @@ class ReleasedDataIT {
         spec.flag("--backend", name.replace(FixtureWriter.ENCRYPTED, ""));
         return name.endsWith(FixtureWriter.ENCRYPTED)
                 ? spec.flag(
-                        "--encryption-key-file", release.resolve(FixtureWriter.KEYS).toString())
+                        "--encryption-key-file",
+                        release.resolve(FixtureWriter.KEYS).toString())
                 : spec;
     }
 

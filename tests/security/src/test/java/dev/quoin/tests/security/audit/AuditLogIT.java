@@ -51,8 +51,8 @@ class AuditLogIT {
     @Test
     void everyCallLeavesALineWithoutSecrets() throws IOException {
         Path log = directory.resolve("audit.log");
-        NodeSpec spec =
-                NodeSpec.of(ServerProgram.underTest(), directory.resolve("data")).flag("--audit-log", log.toString());
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"))
+                .flag("--audit-log", log.toString());
         try (Node node = spec.start();
                 ApiClient client = node.client();
                 ApiClient impatient = new ApiClient(node.ports(), TIMEOUT)) {
@@ -108,7 +108,8 @@ class AuditLogIT {
     @Test
     void logsDeniedRequestsRegardlessOfPolicy() throws IOException {
         Path log = directory.resolve("audit.log");
-        Path policy = Files.writeString(directory.resolve("policy.yaml"), "rules:\n- methods: [Put]\n  users: [root]\n");
+        Path policy =
+                Files.writeString(directory.resolve("policy.yaml"), "rules:\n- methods: [Put]\n  users: [root]\n");
         NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"))
                 .flag("--audit-log", log.toString())
                 .flag("--audit-log-rotation-config-json", "{\"maxsize\": 1}")

@@ -59,7 +59,9 @@ class EncryptionIT {
         for (String[] names : new String[][] {{"k1"}, {"k2", "k1"}, {"k2"}}) {
             MarkedData.keys(keys, names);
             hash = runAndHash(spec, hash);
-            assertThat(MarkedData.filesWithPlaintext(data)).as("under " + names[0]).isEmpty();
+            assertThat(MarkedData.filesWithPlaintext(data))
+                    .as("under " + names[0])
+                    .isEmpty();
         }
         hash = runAndHash(spec.flag("--encryption", "false"), hash);
         runAndHash(spec.without("--encryption").without("--encryption-key-file"), hash);

@@ -58,7 +58,8 @@ class RotationKillIT {
                 node.kill();
             }
             hashes[at] = runAndHash(members[at], hashes[at], 50);
-            assertThat(MarkedData.filesWithPlaintext(members[at].dataDir()).isEmpty()).isEqualTo(on);
+            assertThat(MarkedData.filesWithPlaintext(members[at].dataDir()).isEmpty())
+                    .isEqualTo(on);
             System.out.printf(
                     "round %2d: %s killed after %d ms of a start with k%d, encryption %s%n",
                     round, BACKENDS[at], millis, round, on ? "on" : "off");

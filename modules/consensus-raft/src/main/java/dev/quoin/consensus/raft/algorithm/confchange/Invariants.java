@@ -16,7 +16,9 @@ final class Invariants {
         requireProgress(config.learnersNext(), progress);
         nextLearnersAreOutgoingVoters(config, progress);
         learnersDoNotVote(config, progress);
-        require(config.isJoint() || config.learnersNext().isEmpty(), "only a joint configuration can have pending learners");
+        require(
+                config.isJoint() || config.learnersNext().isEmpty(),
+                "only a joint configuration can have pending learners");
         require(config.isJoint() || !config.autoLeave(), "only a joint configuration can be left automatically");
     }
 
@@ -28,9 +30,7 @@ final class Invariants {
 
     private static void nextLearnersAreOutgoingVoters(ConfState config, ProgressMap progress) {
         for (long id : config.learnersNext().toArray()) {
-            require(
-                    config.votersOutgoing().contains(id),
-                    name(id) + " is a pending learner but no outgoing voter");
+            require(config.votersOutgoing().contains(id), name(id) + " is a pending learner but no outgoing voter");
             require(!isLearner(progress.get(id)), name(id) + " is a pending learner but already tracked as a learner");
         }
     }

@@ -84,7 +84,8 @@ public final class Applying {
     public void appliedTo(long index, long size) {
         if (index > log.committed() || index < applied) {
             throw trace.fatal(
-                    "applied index %d must be between the previous one, %d, and the commit index %d", index, applied, log.committed());
+                    "applied index %d must be between the previous one, %d, and the commit index %d",
+                    index, applied, log.committed());
         }
         applied = index;
         deliveredIndex = Math.max(deliveredIndex, index);

@@ -122,7 +122,8 @@ public final class RaftLog {
     /** Replaces the log with a snapshot. */
     public void restore(Snapshot snapshot) {
         trace.info(
-                "replacing the log (%s) with the snapshot at index %d, term %d", this, snapshot.index(), snapshot.term());
+                "replacing the log (%s) with the snapshot at index %d, term %d",
+                this, snapshot.index(), snapshot.term());
         committed = snapshot.index();
         unstable.restore(snapshot);
     }
@@ -190,7 +191,8 @@ public final class RaftLog {
      */
     public @Nullable List<Entry> slice(long from, long to, long maxBytes) {
         if (from > to || to > lastIndex() + 1) {
-            throw trace.fatal("cannot read entries [%d, %d): the log holds %d to %d", from, to, firstIndex(), lastIndex());
+            throw trace.fatal(
+                    "cannot read entries [%d, %d): the log holds %d to %d", from, to, firstIndex(), lastIndex());
         }
         if (from == to) {
             return List.of();

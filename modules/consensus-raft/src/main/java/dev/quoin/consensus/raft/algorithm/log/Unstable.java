@@ -101,8 +101,7 @@ final class Unstable {
             trace.debug("ignored a write report for index %d, which a pending snapshot covers", index);
         } else if (ours != term) {
             trace.debug(
-                    "ignored a write report for index %d, term %d: index %d now has term %d",
-                    index, term, index, ours);
+                    "ignored a write report for index %d, term %d: index %d now has term %d", index, term, index, ours);
         } else {
             dropUpTo(index);
         }
@@ -185,7 +184,9 @@ final class Unstable {
             throw trace.fatal("the range of unstable entries starts at %d, after its end %d", from, to);
         }
         if (from < offset || to > offset + size) {
-            throw trace.fatal("cannot read unstable entries [%d, %d): only [%d, %d) are unstable", from, to, offset, offset + size);
+            throw trace.fatal(
+                    "cannot read unstable entries [%d, %d): only [%d, %d) are unstable",
+                    from, to, offset, offset + size);
         }
         return new EntrySlice(array, start + (int) (from - offset), start + (int) (to - offset));
     }

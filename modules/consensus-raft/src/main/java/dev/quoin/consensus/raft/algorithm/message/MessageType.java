@@ -1,8 +1,7 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * The kinds of messages, with etcd's codes and names. etcd's local messages that are method calls in Quoin are
- * omitted.
+ * The kinds of messages, with etcd's codes and names. etcd's local messages that are method calls in Quoin are omitted.
  */
 public enum MessageType {
     /** {@link Propose}. */

@@ -48,14 +48,13 @@ public final class WireReader {
             throw damaged("field number " + field);
         }
         fieldValue = wireType == VARINT ? varint() : 0;
-        int length =
-                switch (wireType) {
-                    case VARINT -> 0;
-                    case FIXED_64 -> Long.BYTES;
-                    case LENGTH_DELIMITED -> count(1);
-                    case FIXED_32 -> Integer.BYTES;
-                    default -> throw damaged("wire type " + wireType);
-                };
+        int length = switch (wireType) {
+            case VARINT -> 0;
+            case FIXED_64 -> Long.BYTES;
+            case LENGTH_DELIMITED -> count(1);
+            case FIXED_32 -> Integer.BYTES;
+            default -> throw damaged("wire type " + wireType);
+        };
         need(length);
         position += length;
         fieldStart = wireType == LENGTH_DELIMITED ? position - length : position;

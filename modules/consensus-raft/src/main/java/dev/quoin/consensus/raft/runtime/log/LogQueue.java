@@ -41,7 +41,8 @@ public final class LogQueue {
         unwritten = null;
         inFlight++;
         queuedBytes += Entry.payloadSize(work.entries());
-        lastQueuedResponse = work.responses().isEmpty() ? null : work.responses().getLast();
+        lastQueuedResponse =
+                work.responses().isEmpty() ? null : work.responses().getLast();
         toLog.add(() -> writer.take(work, state));
         return List.of();
     }
@@ -55,7 +56,8 @@ public final class LogQueue {
      * with every write, even if it has already requested the same report.
      */
     private boolean isAlreadyQueued(List<Message> responses) {
-        return responses.isEmpty() || (responses.size() == 1 && responses.getFirst().equals(lastQueuedResponse));
+        return responses.isEmpty()
+                || (responses.size() == 1 && responses.getFirst().equals(lastQueuedResponse));
     }
 
     /** Records that the log thread has completed this many requests. */

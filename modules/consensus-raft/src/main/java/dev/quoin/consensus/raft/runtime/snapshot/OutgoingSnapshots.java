@@ -82,8 +82,7 @@ public final class OutgoingSnapshots {
     /** Responds to a {@link SnapshotRequest} if a snapshot is open, and opens one for the next request otherwise. */
     public void requested(PeerMessage request) {
         Sent earlier = recipients.get(request.from());
-        Snapshot snapshot =
-                earlier != null && earlier.until == null ? null : offer(SnapshotRequest.minIndex(request));
+        Snapshot snapshot = earlier != null && earlier.until == null ? null : offer(SnapshotRequest.minIndex(request));
         if (snapshot != null) {
             send(SnapshotRequest.response(request, snapshot));
         }

@@ -43,7 +43,8 @@ public final class Corpora {
      */
     public static void run(Path file, ObjIntConsumer<RaftNode> setElectionTimeout) {
         switch (file.getParent().getFileName().toString()) {
-            case "interaction" -> CorpusFile.run(file, new InteractionCommands(setElectionTimeout)::handle, Expectations::interaction);
+            case "interaction" ->
+                CorpusFile.run(file, new InteractionCommands(setElectionTimeout)::handle, Expectations::interaction);
             case "quorum" -> CorpusFile.run(file, QuorumCommands::handle, UnaryOperator.identity());
             case "confchange" -> CorpusFile.run(file, new ConfChangeCommands()::handle, Expectations::confChange);
             default -> throw new IllegalArgumentException("no corpus: " + file);

@@ -31,7 +31,8 @@ final class InteractionCommands {
     String handle(Directive directive) {
         // The absence of a log line proves that nothing changed only if the case was recorded with INFO lines.
         boolean fullyLogged = out.includesInfo()
-                && directive.arguments().stream().noneMatch(argument -> argument.key().equals("log-level"));
+                && directive.arguments().stream()
+                        .noneMatch(argument -> argument.key().equals("log-level"));
         List<LoggedState> states = env.members.stream()
                 .map(member -> fullyLogged ? new LoggedState(member.node) : new LoggedState())
                 .toList();

@@ -25,7 +25,8 @@ final class MutantCompiler {
         Map<String, String> sources = new LinkedHashMap<>();
         for (Edit edit : mutant.edits) {
             sources.put(
-                    PACKAGE + edit.file(), edit.apply(sources.computeIfAbsent(PACKAGE + edit.file(), MutantCompiler::read)));
+                    PACKAGE + edit.file(),
+                    edit.apply(sources.computeIfAbsent(PACKAGE + edit.file(), MutantCompiler::read)));
         }
         return compiler.compile(sources);
     }

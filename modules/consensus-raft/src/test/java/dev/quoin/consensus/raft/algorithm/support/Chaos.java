@@ -23,8 +23,7 @@ import java.util.TreeMap;
 
 /**
  * Drives members with seeded random faults: lost, duplicated and reordered messages, slow disks and state machines,
- * crashes that lose unwritten state, broken links, and membership changes. {@link SafetyChecker} checks
- * the results.
+ * crashes that lose unwritten state, broken links, and membership changes. {@link SafetyChecker} checks the results.
  */
 public final class Chaos {
     private static final int MEMBERS = 5;

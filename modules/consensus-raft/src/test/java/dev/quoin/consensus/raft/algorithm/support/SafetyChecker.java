@@ -20,8 +20,8 @@ final class SafetyChecker {
         if (node.role() == Role.LEADER) {
             RaftNode other = leaders.putIfAbsent(node.term(), node);
             if (other != null && other != node) {
-                throw new AssertionError("term %d was won twice, by %d and by %d"
-                        .formatted(node.term(), other.id(), node.id()));
+                throw new AssertionError(
+                        "term %d was won twice, by %d and by %d".formatted(node.term(), other.id(), node.id()));
             }
         }
     }
@@ -46,7 +46,8 @@ final class SafetyChecker {
     void readServed(ReadState read) {
         long needed = asked.get(read.requestId());
         if (read.index() < needed) {
-            throw new AssertionError("read index %d is below the earlier applied index %d".formatted(read.index(), needed));
+            throw new AssertionError(
+                    "read index %d is below the earlier applied index %d".formatted(read.index(), needed));
         }
     }
 

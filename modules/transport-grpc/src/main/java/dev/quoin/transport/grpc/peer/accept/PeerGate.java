@@ -77,8 +77,8 @@ public final class PeerGate {
     }
 
     private static Grpc.Ending version(Hello hello) {
-        return refused(
-                "protocol version " + hello.version() + " is not supported; the latest supported version is " + Hello.VERSION);
+        return refused("protocol version " + hello.version() + " is not supported; the latest supported version is "
+                + Hello.VERSION);
     }
 
     private Grpc.Ending cluster(Hello hello) {

@@ -96,8 +96,8 @@ public final class EtcdClient {
             @Override
             public void failed(ClusterException cause) {
                 underWay--;
-                done.failed(
-                        new ClusterException(cause.reason(), "cannot send request to " + url + ": " + cause.getMessage(), cause));
+                done.failed(new ClusterException(
+                        cause.reason(), "cannot send request to " + url + ": " + cause.getMessage(), cause));
             }
         };
         HttpLink known = known(new Pool(url, request));

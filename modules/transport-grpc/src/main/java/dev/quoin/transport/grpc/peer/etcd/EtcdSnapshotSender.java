@@ -130,7 +130,9 @@ public final class EtcdSnapshotSender implements Runnable {
     }
 
     private void prepare(Channel connection) {
-        connection.pipeline().addLast(new HttpClientCodec(), new HttpObjectAggregator(MAX_RESPONSE), new ResponseHandler());
+        connection
+                .pipeline()
+                .addLast(new HttpClientCodec(), new HttpObjectAggregator(MAX_RESPONSE), new ResponseHandler());
     }
 
     private void copy(ReadableByteChannel open, Channel connection)

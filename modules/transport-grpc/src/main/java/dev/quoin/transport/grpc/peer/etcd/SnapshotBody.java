@@ -35,7 +35,8 @@ final class SnapshotBody implements RequestBody {
         }
         long length = head.getLong(head.readerIndex());
         if (length <= 0 || length > max) {
-            throw new IOException("snapshot message has an invalid size of " + Long.toUnsignedString(length) + " bytes");
+            throw new IOException(
+                    "snapshot message has an invalid size of " + Long.toUnsignedString(length) + " bytes");
         }
         if (head.readableBytes() >= Long.BYTES + length) {
             begun = true;
