@@ -84,7 +84,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- where the project lives: a release writes it here and in bom/pom.xml -->
+    <!-- The project's URL. A release writes it here and in bom/pom.xml. -->
     <quoin.url>https://quoin.invalid</quoin.url>
     <!-- A module that sets this to true is not published, and so needs no sources and no Javadoc beside its jar. -->
     <maven.install.skip>false</maven.install.skip>
@@ -95,7 +95,7 @@
     <grpc.version>1.85.1</grpc.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
-    <!-- what OpenTelemetry's OkHttp asks for; MapDB takes it too -->
+    <!-- the version that OpenTelemetry's OkHttp needs; MapDB uses it too -->
     <kotlin.version>2.1.21</kotlin.version>
     <netty.version>4.2.17.Final</netty.version>
     <tcnative.version>2.0.81.Final</tcnative.version>
@@ -138,22 +138,42 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-    <!-- what a JVM that runs our code needs; the launcher passes the same -->
+    <!-- JVM options that our code needs; the launcher passes the same ones -->
     <quoin.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</quoin.jvm.args>
-    <!-- Java's second compiler costs the tests of most modules more than it saves them. A module empties this where its
-         tests encrypt much, which is fast by the second compiler only, or look for races in the code that it makes. -->
+    <!-- C2 costs most tests more time than it saves. A module empties this property if its tests encrypt a lot of data,
+         which is only fast with C2, or look for races in optimized code. -->
     <quoin.test.compiler>-XX:TieredStopAtLevel=1</quoin.test.compiler>
-    <!-- A test is chosen by its name, and most modules on the way to it have none of that name. -->
+    <!-- When a test is selected by name, most of the modules that it depends on have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-    <!-- A guard against a hang, in seconds for a module; 0 lifts it for a long run. -->
+    <!-- Ends the tests of a module that hang, in seconds. Set it to 0 for a long run. -->
     <failsafe.timeout>3600</failsafe.timeout>
+    <!-- The tiers of tests, as JUnit tag expressions: see the profiles "full" and "rest", and tests/README.md. -->
+    <quoin.unit.tags>!full</quoin.unit.tags>
+    <quoin.process.tags>smoke</quoin.process.tags>
+    <!-- Test output goes to target/*-reports/*-output.txt; failures are printed in any case. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
+    <failsafe.printSummary>false</failsafe.printSummary>
+    <!-- Only the short tier of tests leaves out the AOT cache and the packages. -->
+    <quoin.cache.skip>true</quoin.cache.skip>
+    <quoin.packages.skip>true</quoin.packages.skip>
+
+    <!-- Every other warning of javac fails the build. Switched off:
+         classfile, path, requires-*   caused by libraries without annotations or module descriptors
+         exports                       signatures use types of modules that every caller requires anyway
+         missing-explicit-ctor         plugins and tests rely on default constructors
+         options, processing           caused by the way Maven calls javac
+         serial                        our exceptions are never serialized
+         try                           tests hold servers in try-with-resources without using them, and close them early -->
+    <quoin.lint>-Xlint:all,-classfile,-exports,-missing-explicit-ctor,-options,-path,-processing,-requires-automatic,-requires-transitive-automatic,-serial,-try</quoin.lint>
+    <quoin.warnings.fail>true</quoin.warnings.fail>
     <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- the house -->
+      <!-- our modules -->
       <dependency>
         <groupId>dev.quoin</groupId>
         <artifactId>quoin-api</artifactId>
@@ -342,7 +362,7 @@
         <version>${tcnative.version}</version>
         <classifier>linux-x86_64</classifier>
         <exclusions>
-          <!-- the natives of other platforms, which nobody loads -->
+          <!-- native libraries for other platforms -->
           <exclusion>
             <groupId>io.netty</groupId>
             <artifactId>netty-tcnative-boringssl-static</artifactId>
@@ -385,7 +405,7 @@
         <classifier>${rocksdb.classifier}</classifier>
       </dependency>
 
-      <!-- logs that others keep -->
+      <!-- clients of shared logs -->
       <dependency>
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
@@ -403,7 +423,7 @@
         <artifactId>kafka-clients</artifactId>
         <version>${kafka.version}</version>
         <exclusions>
-          <!-- codecs, which take as much as the client and are for compressed topics -->
+          <!-- codecs for compressed topics, which would double the size of the client -->
           <exclusion>
             <groupId>com.github.luben</groupId>
             <artifactId>zstd-jni</artifactId>
@@ -426,7 +446,7 @@
         <version>${bouncycastle.version}</version>
       </dependency>
 
-      <!-- everyday -->
+      <!-- general -->
       <dependency>
         <groupId>at.favre.lib</groupId>
         <artifactId>bcrypt</artifactId>
@@ -595,6 +615,7 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
           <configuration>
+            <skipIfEmpty>true</skipIfEmpty>
             <archive>
               <manifestEntries>
                 <!-- quoin plugins shows it -->
@@ -709,13 +730,24 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
+            <failOnWarning>${quoin.warnings.fail}</failOnWarning>
             <compilerArgs>
-              <!-- Left out: what libraries without a module descriptor, generated code or a missing
-                   serialVersionUID would say on every build, and nobody could act on. -->
-              <arg>-Xlint:all,-classfile,-exports,-options,-path,-processing,-requires-automatic,-requires-transitive-automatic,-serial</arg>
+              <arg>${quoin.lint}</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.quoin</arg>
+              <!-- Every other warning of Error Prone fails the build. Switched off, here and for tests:
+                   AddressSelection          a name is resolved to one address only for literals and loopback
+                   ArrayRecordComponent      keys and values are byte arrays, and copying them would cost on every request
+                   EnumOrdinal               ordinals index arrays; stored and sent values have explicit codes
+                   FutureReturnValueIgnored  Netty returns a future from every write and close, and callbacks handle failures
+                   InlineFormatString        a named format is easier to read than a long literal
+                   JavaUtilDate              the X.509 and JWT APIs use Date
+                   NonApiType                internal methods name concrete collections on purpose
+                   OperatorPrecedence        we rely on the usual precedence of && and of bit operators
+                   ReferenceEquality         threads, sentinels and connections are compared by identity
+                   StringSplitter            its replacement needs Guava
+                   ThreadPriorityCheck       idle strategies call Thread.yield on purpose -->
+              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.quoin -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineFormatString:OFF -Xep:JavaUtilDate:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -741,11 +773,22 @@
                 <compilerId>javac-with-errorprone</compilerId>
                 <annotationProcessorPaths combine.self="override"/>
                 <compilerArgs>
-                  <arg>-Xlint:all,-classfile,-exports,-missing-explicit-ctor,-options,-path,-processing,-serial</arg>
+                  <arg>${quoin.lint}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XepDisableWarningsInGeneratedCode</arg>
                   <arg>-XepExcludedPaths:.*/target/generated-(test-)?sources/.*</arg>
+                  <arg>-Xep:AddressSelection:OFF</arg>
+                  <arg>-Xep:ArrayRecordComponent:OFF</arg>
+                  <arg>-Xep:EnumOrdinal:OFF</arg>
+                  <arg>-Xep:FutureReturnValueIgnored:OFF</arg>
+                  <arg>-Xep:InlineFormatString:OFF</arg>
+                  <arg>-Xep:JavaUtilDate:OFF</arg>
+                  <arg>-Xep:NonApiType:OFF</arg>
+                  <arg>-Xep:OperatorPrecedence:OFF</arg>
+                  <arg>-Xep:ReferenceEquality:OFF</arg>
+                  <arg>-Xep:StringSplitter:OFF</arg>
+                  <arg>-Xep:ThreadPriorityCheck:OFF</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -761,7 +804,8 @@
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
             </systemPropertyVariables>
-            <!-- A guard against a hang, not a measure of speed. -->
+            <groups>${quoin.unit.tags}</groups>
+            <!-- Ends tests that hang. -->
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
           </configuration>
         </plugin>
@@ -775,6 +819,7 @@
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
             </systemPropertyVariables>
+            <groups>${quoin.process.tags}</groups>
             <forkedProcessTimeoutInSeconds>${failsafe.timeout}</forkedProcessTimeoutInSeconds>
           </configuration>
           <executions>
@@ -884,6 +929,38 @@
 
   <profiles>
     <profile>
+      <!-- All tests, the AOT cache and the packages. -->
+      <id>full</id>
+      <properties>
+        <quoin.unit.tags>any() | none()</quoin.unit.tags>
+        <quoin.process.tags>any() | none()</quoin.process.tags>
+        <quoin.cache.skip>false</quoin.cache.skip>
+        <quoin.packages.skip>false</quoin.packages.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- With "full", after a plain verify: leaves out the tests and the format check that have already run. -->
+      <id>rest</id>
+      <properties>
+        <quoin.unit.tags>full</quoin.unit.tags>
+        <quoin.process.tags>!smoke</quoin.process.tags>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A build with -DskipTests is made for its products, so it makes all of them. -->
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <quoin.cache.skip>false</quoin.cache.skip>
+        <quoin.packages.skip>false</quoin.packages.skip>
+      </properties>
+    </profile>
+    <profile>
       <!-- The build of ./quoin: plain javac, no test sources, no AOT cache. -->
       <id>quick</id>
       <properties>
@@ -930,6 +1007,7 @@
                 <configuration>
                   <proc>none</proc>
                   <showWarnings>false</showWarnings>
+                  <failOnWarning>false</failOnWarning>
                   <compilerArgs combine.self="override"/>
                   <annotationProcessorPaths combine.self="override"/>
                 </configuration>

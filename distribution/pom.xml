@@ -19,8 +19,6 @@
   <properties>
     <!-- The etcd version whose API and flags Quoin implements. The launcher prints it first. -->
     <etcd.version>3.7.1</etcd.version>
-    <!-- Set to true to skip the AOT cache, which speeds up startup but takes about a minute to create. -->
-    <quoin.cache.skip>false</quoin.cache.skip>
   </properties>
 
   <dependencies>

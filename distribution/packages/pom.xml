@@ -60,6 +60,9 @@
             <goals>
               <goal>makeBom</goal>
             </goals>
+            <configuration>
+              <skip>${quoin.packages.skip}</skip>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -74,6 +77,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${quoin.packages.skip}</skip>
               <executable>${project.basedir}/make</executable>
               <arguments>
                 <argument>${project.version}</argument>

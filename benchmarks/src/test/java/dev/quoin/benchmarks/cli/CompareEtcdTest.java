@@ -11,11 +11,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Runs small end-to-end comparisons of etcd with itself. Requires etcd in the directory {@code QUOIN_PEER_BIN}. */
+@Tag("full")
 class CompareEtcdTest {
     @TempDir
     Path directory;

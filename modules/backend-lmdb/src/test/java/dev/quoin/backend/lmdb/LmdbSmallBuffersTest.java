@@ -4,8 +4,10 @@ import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.testkit.storage.CrashTests;
 import dev.quoin.testkit.storage.InProcessStorageConformance;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the conformance tests with buffers small enough to trigger behavior that normally takes hours. */
+@Tag("full")
 class LmdbSmallBuffersTest extends InProcessStorageConformance implements CrashTests {
     @Override
     public StorageBackendProvider provider() {

@@ -5,11 +5,13 @@ import dev.quoin.testkit.storage.CrashTests;
 import dev.quoin.testkit.storage.DamageTests;
 import dev.quoin.testkit.storage.InProcessStorageConformance;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Runs the conformance tests with small buffers and files, and with most values in blob files, to force flushes and
  * compactions.
  */
+@Tag("full")
 class RocksdbSmallBuffersTest extends InProcessStorageConformance implements CrashTests, DamageTests {
     @Override
     public StorageBackendProvider provider() {

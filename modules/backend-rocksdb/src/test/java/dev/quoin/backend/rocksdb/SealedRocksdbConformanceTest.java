@@ -8,11 +8,13 @@ import dev.quoin.testkit.storage.CrashTests;
 import dev.quoin.testkit.storage.DamageTests;
 import dev.quoin.testkit.storage.InProcessStorageConformance;
 import dev.quoin.testkit.storage.LockTests;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Runs the conformance tests on an encrypted RocksDB store. The power-loss tests run only on the plain backend: they
  * assume that no compaction follows a sync, but here replaced pages trigger one.
  */
+@Tag("full")
 class SealedRocksdbConformanceTest extends InProcessStorageConformance implements CrashTests, DamageTests, LockTests {
     /** A provider with the no-argument constructor that the conformance kit requires. */
     public static final class Provider extends SealedBackendProvider {

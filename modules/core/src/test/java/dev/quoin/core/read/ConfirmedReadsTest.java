@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A read starts once the store has applied its read index, and never waits forever. */
+@Tag("full")
 class ConfirmedReadsTest {
     private final List<String> events = new ArrayList<>();
 

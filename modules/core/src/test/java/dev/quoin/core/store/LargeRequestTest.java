@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A request that is committed in parts is atomic for readers and for crashes, and stores the same rows. */
+@Tag("full")
 class LargeRequestTest {
     private static final int KEYS = 60;
     private static final int REQUESTS = 25;

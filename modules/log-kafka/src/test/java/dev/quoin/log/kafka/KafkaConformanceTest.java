@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the conformance kit against a real Kafka broker, located by {@link KafkaPrograms}. */
+@Tag("full")
 class KafkaConformanceTest extends SharedLogConformance {
     private static KafkaServer server;
     private static int number;

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that every acknowledged or read record is on both the primary and the standby. */
+@Tag("full")
 class DurabilityTest {
     private static final Map<String, String> SYNCHRONOUS = Map.of("synchronous_standby_names", "standby");
 

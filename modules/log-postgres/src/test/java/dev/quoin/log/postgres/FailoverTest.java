@@ -17,10 +17,12 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests failover to a standby, with and without loss of the last records. */
+@Tag("full")
 class FailoverTest {
     @TempDir
     Path folder;

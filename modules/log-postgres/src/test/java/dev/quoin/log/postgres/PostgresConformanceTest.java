@@ -12,9 +12,11 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the conformance kit against a real PostgreSQL server, located by {@link PostgresPrograms}. */
+@Tag("full")
 class PostgresConformanceTest extends SharedLogConformance {
     @TempDir
     static Path folder;

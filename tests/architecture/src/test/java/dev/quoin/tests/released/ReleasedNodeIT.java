@@ -31,10 +31,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the HTTP paths and metrics of a running member with the etcd v2 API plugin. All tests share one member. */
+@Tag("smoke")
 class ReleasedNodeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int NOT_FOUND = 404;

@@ -7,9 +7,11 @@ import dev.quoin.testkit.cluster.SeedResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a seed produces the same trace every time, in this process and in any other. */
+@Tag("full")
 class SameSeedTest {
     private static final int ALL_LINES = 1_000_000;
 

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the tree with a map across thousands of changes that split, merge and empty its pages. */
+@Tag("full")
 class SealedTreeTest {
     private final SealedFixture sealed = new SealedFixture();
 

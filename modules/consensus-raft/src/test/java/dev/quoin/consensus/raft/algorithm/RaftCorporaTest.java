@@ -11,12 +11,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Compares the algorithm's messages, states, entries and results with the test corpora of etcd-io/raft. The wording of
  * log lines and errors is not compared. Skipped if the corpora are absent.
  */
+@Tag("full")
 class RaftCorporaTest {
     private static final AtomicInteger PASSED = new AtomicInteger();
     private static final int FILES = 41;

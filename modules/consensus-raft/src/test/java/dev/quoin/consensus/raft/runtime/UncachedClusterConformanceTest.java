@@ -2,8 +2,10 @@ package dev.quoin.consensus.raft.runtime;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** Without a cache, every entry that is applied or sent late comes through the reader thread. */
+@Tag("full")
 class UncachedClusterConformanceTest extends RaftClusterConformanceTest {
     @Override
     protected Map<String, String> config() {

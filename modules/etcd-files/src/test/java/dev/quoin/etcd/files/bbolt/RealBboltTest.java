@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests interoperability with the real bbolt in etcdutl, in both directions. Skipped without etcdutl. */
+@Tag("full")
 class RealBboltTest {
     @TempDir
     Path folder;

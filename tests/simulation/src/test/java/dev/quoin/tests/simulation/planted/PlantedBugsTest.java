@@ -7,12 +7,14 @@ import dev.quoin.testkit.cluster.MemberFactory;
 import dev.quoin.testkit.cluster.Scenario;
 import dev.quoin.testkit.cluster.SeedResult;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Plants bugs into copies of the real classes. The simulator must find each one within 500 seeds of the scenario that
  * is meant for it, and nothing in a clean copy.
  */
+@Tag("full")
 class PlantedBugsTest {
     private static final int MAX_SEEDS = 500;
     private static final int CLEAN_SEEDS = 10;

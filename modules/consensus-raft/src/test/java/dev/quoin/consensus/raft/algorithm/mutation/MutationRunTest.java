@@ -8,10 +8,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Runs each mutant and checks that its designated test fails. */
+@Tag("full")
 class MutationRunTest {
     private static final AtomicInteger NOTICED = new AtomicInteger();
 
