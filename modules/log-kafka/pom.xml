@@ -89,7 +89,7 @@
   <profiles>
     <profile>
       <!-- a broker for the tests, which adds 45 jars and 30 seconds -->
-      <id>kafka</id>
+      <id>full</id>
       <dependencies>
         <dependency>
           <groupId>org.apache.kafka</groupId>

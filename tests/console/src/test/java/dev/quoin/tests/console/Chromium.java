@@ -4,6 +4,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import dev.quoin.tests.harness.Programs;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,10 @@ final class Chromium implements AutoCloseable {
     }
 
     static Optional<Path> find() {
+        return Programs.failIfRequired("chromium", search());
+    }
+
+    private static Optional<Path> search() {
         String named = System.getProperty("quoin.chromium", "");
         if (!named.isEmpty()) {
             return Optional.of(Path.of(named));

@@ -3,6 +3,7 @@ package dev.quoin.tests.deployment;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.Programs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ class AlertsIT {
 
     @Test
     void alertsFireAsExpected() throws IOException {
-        String promtool = OnPath.find("promtool").map(Path::toString).orElse("");
+        String promtool = Programs.onPath("promtool").map(Path::toString).orElse("");
         assumeTrue(!promtool.isEmpty(), "no promtool on PATH: the alerts are not tried");
         Files.copy(Image.DEPLOY.resolve("monitoring/alerts.yaml"), directory.resolve("alerts.yaml"));
         try (InputStream cases = Objects.requireNonNull(AlertsIT.class.getResourceAsStream(CASES))) {

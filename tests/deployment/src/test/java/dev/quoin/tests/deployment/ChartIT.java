@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ class ChartIT {
     }
 
     private static String render(String... values) {
-        String helm = OnPath.find("helm").map(Path::toString).orElse("");
+        String helm = Programs.onPath("helm").map(Path::toString).orElse("");
         assumeTrue(!helm.isEmpty(), "no helm on PATH: the manifests are not compared with the chart");
         return new Command(Stream.concat(Stream.of(helm, "template", "quoin", CHART.toString()), Stream.of(values))
                         .toList())

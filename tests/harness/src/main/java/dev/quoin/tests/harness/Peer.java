@@ -29,6 +29,10 @@ public record Peer(Path bin) {
 
     /** Returns the etcd installation, if this machine has one. */
     public static Optional<Peer> find() {
+        return Programs.failIfRequired("etcd", search());
+    }
+
+    private static Optional<Peer> search() {
         String named = System.getenv("QUOIN_PEER_BIN");
         if (named != null && !named.isEmpty()) {
             return complete(Path.of(named));

@@ -1,11 +1,12 @@
 package dev.quoin.tests.harness.kafka;
 
+import dev.quoin.tests.harness.Programs;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /**
  * The Kafka server jars. They come from the directory in {@code -Dquoin.kafka}, such as a release's {@code libs}, or
- * from the test class path with the Maven profile {@code kafka}.
+ * from the test class path with the Maven profile {@code full}.
  *
  * @param classPath the Java class path for the server
  */
@@ -14,6 +15,10 @@ public record KafkaPrograms(String classPath) {
 
     /** Returns the jars, if they are available. */
     public static Optional<KafkaPrograms> find() {
+        return Programs.failIfRequired("kafka", search());
+    }
+
+    private static Optional<KafkaPrograms> search() {
         String named = System.getProperty(PROPERTY, "");
         if (!named.isEmpty()) {
             return Optional.of(new KafkaPrograms(Path.of(named).toAbsolutePath() + "/*"));
@@ -25,6 +30,6 @@ public record KafkaPrograms(String classPath) {
 
     /** Returns the reason to give when a test is skipped because Kafka is missing. */
     public static String missing() {
-        return "no server of Kafka to test with: add -Pkafka, or name the folder of its jars by -D" + PROPERTY;
+        return "no server of Kafka to test with: add -Pfull, or name the folder of its jars by -D" + PROPERTY;
     }
 }

@@ -1,5 +1,6 @@
 package dev.quoin.tests.harness.postgres;
 
+import dev.quoin.tests.harness.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +26,10 @@ public record PostgresPrograms(Path bin) {
 
     /** Returns the installation, if this machine has one. */
     public static Optional<PostgresPrograms> find() {
+        return Programs.failIfRequired("postgres", search());
+    }
+
+    private static Optional<PostgresPrograms> search() {
         String named = System.getProperty(PROPERTY, "");
         if (!named.isEmpty()) {
             return complete(Path.of(named));
