@@ -1,5 +1,6 @@
 package dev.quoin.backend.lmdb;
 
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.Table;
 import dev.quoin.backend.lmdb.lib.Environment;
@@ -104,8 +105,8 @@ final class LmdbStore implements BaseStore {
     }
 
     private static void syncNames(Path directory) {
-        try (FileChannel folder = FileChannel.open(directory, StandardOpenOption.READ)) {
-            folder.force(true);
+        try {
+            Fsync.directory(directory);
         } catch (IOException e) {
             throw StorageErrors.of(directory, e);
         }
@@ -282,9 +283,7 @@ final class LmdbStore implements BaseStore {
             for (String name : List.of(DataFile.NAME, PageChecksums.NAME)) {
                 copy(directory.resolve(name), copy.resolve(name));
             }
-            try (FileChannel folder = FileChannel.open(copy, StandardOpenOption.READ)) {
-                folder.force(true);
-            }
+            Fsync.directory(copy);
         } catch (IOException e) {
             throw StorageErrors.of(copy, e);
         }
@@ -293,9 +292,7 @@ final class LmdbStore implements BaseStore {
     /** Copies and syncs a file. There are no concurrent writes, because apply and checkpoint never overlap. */
     private static void copy(Path from, Path to) throws IOException {
         Files.copy(from, to);
-        try (FileChannel channel = FileChannel.open(to, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
+        Fsync.file(to);
     }
 
     @Override

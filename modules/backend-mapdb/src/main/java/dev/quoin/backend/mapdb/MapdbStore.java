@@ -1,5 +1,6 @@
 package dev.quoin.backend.mapdb;
 
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.Table;
 import dev.quoin.backend.support.DirectoryLock;
 import dev.quoin.backend.support.StorageErrors;
@@ -146,9 +147,7 @@ final class MapdbStore implements BaseStore {
             try {
                 Files.createDirectory(copy);
                 Files.copy(directory.resolve(NAME), copy.resolve(NAME));
-                try (FileChannel channel = FileChannel.open(copy.resolve(NAME), StandardOpenOption.WRITE)) {
-                    channel.force(true);
-                }
+                Fsync.file(copy.resolve(NAME));
                 Marker.create(copy);
             } catch (IOException e) {
                 throw StorageErrors.of(copy, e);

@@ -1,5 +1,6 @@
 package dev.quoin.backend.mapdb;
 
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -20,9 +21,7 @@ final class Marker {
     static void create(Path directory) {
         try {
             Files.createFile(directory.resolve(NAME));
-            try (FileChannel folder = FileChannel.open(directory, StandardOpenOption.READ)) {
-                folder.force(true);
-            }
+            Fsync.directory(directory);
         } catch (IOException e) {
             throw StorageErrors.of(directory.resolve(NAME), e);
         }

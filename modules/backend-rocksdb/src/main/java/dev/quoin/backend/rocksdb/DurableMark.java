@@ -1,5 +1,6 @@
 package dev.quoin.backend.rocksdb;
 
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.backend.support.AlternatingMark;
 import dev.quoin.backend.support.AlternatingMark.Mark;
@@ -76,9 +77,7 @@ final class DurableMark implements AutoCloseable {
         }
         write(0);
         write(0);
-        try (FileChannel folder = FileChannel.open(directory, StandardOpenOption.READ)) {
-            folder.force(true);
-        }
+        Fsync.directory(directory);
     }
 
     /** Returns the index of the last sync. */

@@ -1,5 +1,6 @@
 package dev.quoin.log.folder;
 
+import dev.quoin.api.internal.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -44,7 +45,7 @@ final class Segments {
             file.force(false);
         }
         if (made) {
-            syncDirectory();
+            Fsync.directory(directory);
         }
         return new Head(head.version() + 1, head.first(), head.last() + records.size(), segment, at);
     }
@@ -56,12 +57,6 @@ final class Segments {
             try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
                 file.truncate(head.size());
             }
-        }
-    }
-
-    private void syncDirectory() throws IOException {
-        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-            names.force(true);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.quoin.server.data;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.backend.support.DirectoryLock;
 import java.io.IOException;
@@ -137,7 +138,7 @@ public final class DataDirectory implements AutoCloseable {
                 file.force(true);
             }
             Files.move(draft, member.resolve(IDENTITY), StandardCopyOption.ATOMIC_MOVE);
-            DurableDirectories.sync(member);
+            Fsync.directory(member);
         } catch (IOException e) {
             throw DurableDirectories.cannotAccess(path, e);
         }

@@ -1,6 +1,7 @@
 package dev.quoin.server.data;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.internal.Fsync;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -38,7 +39,7 @@ public final class DurableDirectories {
             }
         }
         if (above != null) {
-            sync(above);
+            Fsync.directory(above);
         }
         return dir;
     }
@@ -46,19 +47,10 @@ public final class DurableDirectories {
     /** Copies a file, and makes the copy and its name durable. */
     public static void copyDurably(Path from, Path to) throws IOException {
         Files.copy(from, to);
-        try (FileChannel copy = FileChannel.open(to, StandardOpenOption.WRITE)) {
-            copy.force(true);
-        }
+        Fsync.file(to);
         Path dir = to.toAbsolutePath().getParent();
         if (dir != null) {
-            sync(dir);
-        }
-    }
-
-    /** Syncs a directory, which makes its entries durable. */
-    public static void sync(Path dir) throws IOException {
-        try (FileChannel channel = FileChannel.open(dir, StandardOpenOption.READ)) {
-            channel.force(true);
+            Fsync.directory(dir);
         }
     }
 

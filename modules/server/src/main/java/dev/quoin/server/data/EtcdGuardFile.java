@@ -1,6 +1,7 @@
 package dev.quoin.server.data;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.internal.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -57,7 +58,7 @@ public final class EtcdGuardFile {
                 channel.write(text);
             }
             channel.force(true);
-            DurableDirectories.sync(log);
+            Fsync.directory(log);
         } catch (IOException e) {
             throw DurableDirectories.cannotAccess("log directory", log, e);
         }

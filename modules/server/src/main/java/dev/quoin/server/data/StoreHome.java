@@ -1,6 +1,7 @@
 package dev.quoin.server.data;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.snapshot.BackendHome;
 import dev.quoin.core.snapshot.StoreCopy;
@@ -145,7 +146,7 @@ public final class StoreHome implements BackendHome {
 
     private void markComplete(int number) throws IOException {
         Files.createFile(dir.resolve(number + COMPLETE));
-        DurableDirectories.sync(dir);
+        Fsync.directory(dir);
     }
 
     @Override

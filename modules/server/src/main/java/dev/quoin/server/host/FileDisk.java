@@ -3,6 +3,7 @@ package dev.quoin.server.host;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Sealing;
+import dev.quoin.api.internal.Fsync;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -135,8 +136,6 @@ public final class FileDisk implements Disk {
         if (!durable) {
             return;
         }
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        Fsync.directory(directory);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quoin.server.utl;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.server.data.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,12 +98,12 @@ final class NewDirectory implements AutoCloseable {
                     Files.move(file, target.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
                 }
             }
-            DurableDirectories.sync(target);
+            Fsync.directory(target);
         } else {
             Files.move(building, target, StandardCopyOption.ATOMIC_MOVE);
             Path above = target.getParent();
             if (above != null) {
-                DurableDirectories.sync(above);
+                Fsync.directory(above);
             }
         }
         finished = true;

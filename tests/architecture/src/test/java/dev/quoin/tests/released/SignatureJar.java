@@ -78,6 +78,7 @@ public final class SignatureJar {
         Path target = directory.resolve(module.name() + ".jar");
         List<String> exported = module.exports().stream()
                 .map(ModuleDescriptor.Exports::source)
+                .filter(name -> !name.endsWith(".internal"))
                 .sorted()
                 .toList();
         try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(target))) {

@@ -3,6 +3,7 @@ package dev.quoin.backend.support.sealed;
 import dev.quoin.api.config.ConfigSpec;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.host.Sealing;
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageBackendProvider;
@@ -88,7 +89,7 @@ public class SealedBackendProvider implements StorageBackendProvider {
             Path folder = directory.resolve(FOLDER);
             if (!Files.isDirectory(folder)) {
                 Files.createDirectory(folder);
-                SealedStore.sync(directory);
+                Fsync.directory(directory);
             }
             return folder;
         } catch (IOException e) {

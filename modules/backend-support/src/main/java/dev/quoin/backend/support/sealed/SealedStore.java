@@ -1,5 +1,6 @@
 package dev.quoin.backend.support.sealed;
 
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.backend.support.StorageErrors;
 import dev.quoin.backend.support.layered.BaseStore;
@@ -155,16 +156,9 @@ final class SealedStore implements BaseStore {
                 Files.delete(copy);
                 throw e;
             }
-            sync(copy);
+            Fsync.directory(copy);
         } catch (IOException e) {
             throw StorageErrors.of(copy, e);
-        }
-    }
-
-    /** Syncs a directory, which makes its entries durable. */
-    static void sync(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 
