@@ -1,6 +1,7 @@
 /** {@code quoinctl}, the etcdctl-compatible command-line client. */
 module dev.quoin.ctl {
     requires static org.jspecify;
+    requires dev.quoin.api;
     requires dev.quoin.cli;
     requires dev.quoin.protocol;
     requires dev.quoin.seal;

@@ -1,5 +1,6 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.cli.command.Command;
@@ -53,7 +54,7 @@ final class SaveCommand {
                 try (Progress progress = Progress.bytes(with.messages(), "saving " + dataDir)) {
                     write(backup, part, given.path("encrypt-with"), progress);
                 }
-                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                Fsync.rename(part, file);
                 with.out().println("Snapshot saved at " + file + ", revision " + backup.revision());
             } finally {
                 Files.deleteIfExists(part);

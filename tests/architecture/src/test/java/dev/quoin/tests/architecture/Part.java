@@ -38,7 +38,7 @@ enum Part {
     CONSOLE("dev.quoin.console", 21, API, PROTOCOL),
     TESTKIT("dev.quoin.testkit", 190, API, PROTOCOL),
     CLI("dev.quoin.cli", 30),
-    CTL("dev.quoin.ctl", 180, CLI, PROTOCOL, SEAL),
+    CTL("dev.quoin.ctl", 180, API, CLI, PROTOCOL, SEAL),
     TRAINING("dev.quoin.training", 9, CTL, PROTOCOL),
     SERVER("dev.quoin.server", 200, API, CLI, CORE, BACKEND_SUPPORT, NET, SEAL),
     EMBEDDED("dev.quoin.embedded", 27, API, PROTOCOL, SERVER),

@@ -1,5 +1,6 @@
 package dev.quoin.auth.tls.self;
 
+import dev.quoin.api.internal.Fsync;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,13 +15,14 @@ import java.util.Set;
 final class SecretFile {
     private SecretFile() {}
 
-    /** Creates or replaces a file atomically. */
+    /** Creates or replaces a file atomically and durably. */
     static void write(Path file, String text) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(fresh);
         Files.createFile(fresh, ownerOnly(file));
         Files.writeString(fresh, text, StandardCharsets.US_ASCII);
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Fsync.file(fresh);
+        Fsync.rename(fresh, file);
     }
 
     private static FileAttribute<?>[] ownerOnly(Path file) {

@@ -1,5 +1,6 @@
 package dev.quoin.ctl.command.cluster;
 
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.Deadline;
@@ -42,7 +43,7 @@ final class SnapshotFile {
         Path part = Path.of(path + ".part");
         try {
             String version = receive(client, part, keyFile, limit);
-            Files.move(part, Path.of(path), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Fsync.rename(part, Path.of(path));
             return version;
         } catch (FileSystemException e) {
             throw new IOException(refusal(e), e);
