@@ -1,5 +1,7 @@
 package dev.quoin.ctl.client;
 
+import dev.quoin.api.internal.PemBlock;
+import dev.quoin.api.internal.Pkcs8;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,17 +23,11 @@ import java.util.regex.Pattern;
 
 /** Reads certificates and private keys in the PEM formats that are used with etcd. */
 final class Pem {
-    private static final Pattern BLOCK =
-            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----", Pattern.DOTALL);
-
     private Pem() {}
 
-    private record Block(String kind, byte[] bytes) {}
-
-    private static List<Block> blocks(String file) throws TlsException {
-        String text;
+    private static List<PemBlock> blocks(String file) throws TlsException {
         try {
-            text = Files.readString(Path.of(file), StandardCharsets.ISO_8859_1);
+            return PemBlock.parse(Files.readAllBytes(Path.of(file)));
         } catch (NoSuchFileException e) {
             throw new TlsException("open " + file + ": no such file or directory");
         } catch (AccessDeniedException e) {
@@ -39,20 +35,13 @@ final class Pem {
         } catch (IOException e) {
             throw new TlsException("read " + file + ": " + (Files.isDirectory(Path.of(file)) ? "is a directory" : e));
         }
-        List<Block> blocks = new ArrayList<>();
-        Matcher block = BLOCK.matcher(text);
-        while (block.find()) {
-            String body = block.group(2).replaceAll("[A-Za-z-]+:[^\n]*\n", "");
-            blocks.add(new Block(block.group(1), Base64.getMimeDecoder().decode(body)));
-        }
-        return blocks;
     }
 
     /** Returns the certificates in a file, in file order. */
     static List<X509Certificate> certificates(String file) throws TlsException {
         List<X509Certificate> certificates = new ArrayList<>();
-        for (Block block : blocks(file)) {
-            if (block.kind().equals("CERTIFICATE")) {
+        for (PemBlock block : blocks(file)) {
+            if (block.label().equals("CERTIFICATE")) {
                 certificates.add(certificate(file, block.bytes()));
             }
         }
@@ -70,16 +59,20 @@ final class Pem {
 
     /** Returns the private key in a file, which may be in PKCS #8, PKCS #1 or SEC 1 format. */
     static PrivateKey privateKey(String file) throws TlsException {
-        for (Block block : blocks(file)) {
-            switch (block.kind()) {
+        for (PemBlock block : blocks(file)) {
+            switch (block.label()) {
                 case "PRIVATE KEY" -> {
                     return key(block.bytes());
                 }
                 case "RSA PRIVATE KEY" -> {
-                    return key(Der.rsaToPkcs8(block.bytes()));
+                    return key(Pkcs8.ofRsa(block.bytes()));
                 }
                 case "EC PRIVATE KEY" -> {
-                    return key(Der.ecToPkcs8(block.bytes()));
+                    byte[] pkcs8 = Pkcs8.ofEc(block.bytes());
+                    if (pkcs8 == null) {
+                        throw new TlsException("tls: failed to parse private key: it names no curve");
+                    }
+                    return key(pkcs8);
                 }
                 default -> {}
             }

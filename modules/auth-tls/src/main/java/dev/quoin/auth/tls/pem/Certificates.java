@@ -1,5 +1,6 @@
 package dev.quoin.auth.tls.pem;
 
+import dev.quoin.api.internal.PemBlock;
 import dev.quoin.auth.tls.config.Side.NamedFile;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
@@ -22,7 +23,7 @@ public final class Certificates {
     public static List<X509Certificate> read(NamedFile file, byte[] bytes) throws BadFileException {
         List<X509Certificate> certificates = new ArrayList<>();
         List<String> others = new ArrayList<>();
-        for (Pem.Block block : Pem.blocks(bytes)) {
+        for (PemBlock block : PemBlock.parse(bytes)) {
             if (block.label().equals(LABEL)) {
                 certificates.add(parse(file, block.bytes()));
             } else {

@@ -1,5 +1,6 @@
 package dev.quoin.auth.tls.pem;
 
+import dev.quoin.api.internal.PemBlock;
 import dev.quoin.auth.tls.config.Side.NamedFile;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -32,7 +33,7 @@ public final class PrivateKeys {
      * @throws BadFileException if the file has no usable private key, or if the key does not match
      */
     public static PrivateKey read(NamedFile file, byte[] bytes, PublicKey owner) throws BadFileException {
-        Pem.Block block = block(file, bytes);
+        PemBlock block = block(file, bytes);
         if (block.encrypted() || block.label().equals("ENCRYPTED PRIVATE KEY")) {
             throw new BadFileException(file, "tls: failed to parse private key: it is encrypted");
         }
@@ -41,9 +42,9 @@ public final class PrivateKeys {
         return key;
     }
 
-    private static Pem.Block block(NamedFile file, byte[] bytes) throws BadFileException {
+    private static PemBlock block(NamedFile file, byte[] bytes) throws BadFileException {
         List<String> others = new ArrayList<>();
-        for (Pem.Block block : Pem.blocks(bytes)) {
+        for (PemBlock block : PemBlock.parse(bytes)) {
             if (block.label().endsWith(LABEL)) {
                 return block;
             }
@@ -57,7 +58,7 @@ public final class PrivateKeys {
                                 + others);
     }
 
-    private static PrivateKey parse(NamedFile file, Pem.Block block, PublicKey owner) throws BadFileException {
+    private static PrivateKey parse(NamedFile file, PemBlock block, PublicKey owner) throws BadFileException {
         byte[] encoded;
         try {
             encoded = info(block, owner).getEncoded();
@@ -71,7 +72,7 @@ public final class PrivateKeys {
         }
     }
 
-    private static PrivateKeyInfo info(Pem.Block block, PublicKey owner) throws IOException {
+    private static PrivateKeyInfo info(PemBlock block, PublicKey owner) throws IOException {
         return switch (block.label()) {
             case "RSA PRIVATE KEY" ->
                 new PrivateKeyInfo(

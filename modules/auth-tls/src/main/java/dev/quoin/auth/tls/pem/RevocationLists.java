@@ -1,5 +1,6 @@
 package dev.quoin.auth.tls.pem;
 
+import dev.quoin.api.internal.PemBlock;
 import dev.quoin.auth.tls.config.Side.NamedFile;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
@@ -24,12 +25,12 @@ public final class RevocationLists {
      * @throws BadFileException if the file is not a CRL
      */
     public static Set<BigInteger> read(NamedFile file, byte[] bytes) throws BadFileException {
-        List<Pem.Block> blocks = Pem.blocks(bytes);
+        List<PemBlock> blocks = PemBlock.parse(bytes);
         Set<BigInteger> serials = new HashSet<>();
         if (blocks.isEmpty()) {
             add(file, bytes, serials);
         }
-        for (Pem.Block block : blocks) {
+        for (PemBlock block : blocks) {
             if (!block.label().equals(LABEL)) {
                 throw new BadFileException(
                         file, "x509: expected a certificate revocation list, found " + block.label());

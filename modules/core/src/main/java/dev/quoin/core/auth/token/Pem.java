@@ -2,6 +2,8 @@ package dev.quoin.core.auth.token;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.quoin.api.internal.PemBlock;
+import dev.quoin.api.internal.Pkcs8;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -23,10 +25,6 @@ import java.util.regex.Pattern;
  * @param der the decoded bytes
  */
 record Pem(String type, byte[] der) {
-    private static final Pattern FORM =
-            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
-    private static final Pattern HEADER = Pattern.compile("(?m)^[A-Za-z0-9-]+:.*$");
-
     /** Reads the first object of a file. */
     static Pem parse(byte[] content) throws GeneralSecurityException {
         return parseAll(content).getFirst();
@@ -35,19 +33,13 @@ record Pem(String type, byte[] der) {
     /** Reads all objects of a file, which must contain at least one. Skips headers and the EC parameters section. */
     static List<Pem> parseAll(byte[] content) throws GeneralSecurityException {
         List<Pem> all = new ArrayList<>();
-        Matcher found = FORM.matcher(new String(content, US_ASCII));
-        while (found.find()) {
-            if (!found.group(1).equals("EC PARAMETERS")) {
-                String base64 = HEADER.matcher(found.group(2)).replaceAll("");
-                try {
-                    all.add(new Pem(found.group(1), Base64.getMimeDecoder().decode(base64)));
-                } catch (IllegalArgumentException e) {
-                    throw new GeneralSecurityException("invalid base64 in PEM file", e);
-                }
+        for (PemBlock block : PemBlock.parse(content)) {
+            if (!block.label().equals("EC PARAMETERS")) {
+                all.add(new Pem(block.label(), block.bytes()));
             }
         }
         if (all.isEmpty()) {
-            throw new GeneralSecurityException("not a PEM file");
+            throw new GeneralSecurityException("not a PEM file, or its base64 data is invalid");
         }
         return all;
     }
@@ -77,7 +69,7 @@ record Pem(String type, byte[] der) {
         return switch (type) {
             case "PRIVATE KEY" -> keys.generatePrivate(new PKCS8EncodedKeySpec(der));
             case "RSA PRIVATE KEY", "EC PRIVATE KEY" ->
-                keys.generatePrivate(new PKCS8EncodedKeySpec(Der.privateKeyInfo(algorithm, der)));
+                keys.generatePrivate(new PKCS8EncodedKeySpec(Pkcs8.of(algorithm, der)));
             default ->
                 throw new GeneralSecurityException("the PEM file contains a " + type + " instead of a PRIVATE KEY");
         };

@@ -1,0 +1,46 @@
+package dev.quoin.api.internal;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A block of a PEM file.
+ *
+ * @param label the text after {@code BEGIN}
+ * @param encrypted true if the headers mark the block as encrypted
+ * @param bytes the decoded content
+ */
+public record PemBlock(String label, boolean encrypted, byte[] bytes) {
+    private static final Pattern BLOCK =
+            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\s*(.*?)-----END \\1-----", Pattern.DOTALL);
+
+    /** Matches the headers of a legacy encrypted key, and the empty line before the base64 data. */
+    private static final Pattern HEADERS = Pattern.compile("^(?:[A-Za-z0-9-]+:[^\\n]*\\n)+\\s*");
+
+    /** Returns the blocks of a file in order. As Go does, it skips other text and blocks with invalid base64. */
+    public static List<PemBlock> parse(byte[] file) {
+        List<PemBlock> blocks = new ArrayList<>();
+        Matcher matcher = BLOCK.matcher(new String(file, StandardCharsets.ISO_8859_1));
+        while (matcher.find()) {
+            Matcher headers = HEADERS.matcher(matcher.group(2));
+            boolean encrypted = headers.find() && headers.group().contains("ENCRYPTED");
+            String base64 = headers.replaceFirst("").replaceAll("\\s", "");
+            try {
+                blocks.add(new PemBlock(matcher.group(1), encrypted, Base64.getDecoder().decode(base64)));
+            } catch (IllegalArgumentException e) {
+                // The caller reports a missing key or certificate.
+            }
+        }
+        return blocks;
+    }
+
+    /** Omits the bytes, which may be secret. */
+    @Override
+    public String toString() {
+        return "PemBlock[" + label + "]";
+    }
+}
