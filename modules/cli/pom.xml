@@ -14,4 +14,11 @@
   <artifactId>quoin-cli</artifactId>
   <name>Quoin: cli</name>
   <description>Command-line parsing compatible with etcd's tools: flags, help, completion, tables, JSON, progress.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-api</artifactId>
+    </dependency>
+  </dependencies>
 </project>

@@ -1,6 +1,7 @@
 /** Command-line parsing and output formatting compatible with etcd's tools. */
 module dev.quoin.cli {
     requires static org.jspecify;
+    requires dev.quoin.api;
 
     exports dev.quoin.cli.command;
     exports dev.quoin.cli.completion;

@@ -1,5 +1,6 @@
 package dev.quoin.cli.print;
 
+import dev.quoin.api.internal.JsonStrings;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -60,28 +61,9 @@ public final class Json {
     /** Writes a quoted, escaped string. */
     public Json string(String value) {
         text.append('"');
-        value.chars().forEach(this::character);
+        JsonStrings.escape(text, value, true);
         text.append('"');
         return this;
-    }
-
-    private void character(int each) {
-        switch (each) {
-            case '"', '\\' -> text.append('\\').append((char) each);
-            case '\n' -> text.append("\\n");
-            case '\r' -> text.append("\\r");
-            case '\t' -> text.append("\\t");
-            case '\b' -> text.append("\\b");
-            case '\f' -> text.append("\\f");
-            case '<', '>', '&', 0x2028, 0x2029 -> text.append(String.format("\\u%04x", each));
-            default -> {
-                if (each < 0x20) {
-                    text.append(String.format("\\u%04x", each));
-                } else {
-                    text.append((char) each);
-                }
-            }
-        }
     }
 
     @Override

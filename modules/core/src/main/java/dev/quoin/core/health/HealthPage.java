@@ -1,6 +1,7 @@
 package dev.quoin.core.health;
 
 import dev.quoin.api.host.Meters;
+import dev.quoin.api.internal.JsonStrings;
 import dev.quoin.api.transport.Page;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.PageRequest;
@@ -79,7 +80,7 @@ final class HealthPage implements PageHandler {
             return Page.text("{\"health\":\"true\",\"reason\":\"\"}");
         }
         LOG.atWarn().addKeyValue("reason", failure).log("serving /health false");
-        return Page.error(503, "{\"health\":\"false\",\"reason\":\"" + Json.escape(failure) + "\"}");
+        return Page.error(503, "{\"health\":\"false\",\"reason\":\"" + JsonStrings.escapeLikeGo(failure) + "\"}");
     }
 
     private synchronized void count(boolean ok) {

@@ -1,5 +1,6 @@
 package dev.quoin.core.health;
 
+import dev.quoin.api.internal.JsonStrings;
 import dev.quoin.api.transport.Page;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.PageRequest;
@@ -45,7 +46,7 @@ final class MembersPage implements PageHandler {
             text.append(",\"isLearner\":true");
         }
         if (!member.getName().isEmpty()) {
-            text.append(",\"name\":\"").append(Json.escape(member.getName())).append('"');
+            text.append(",\"name\":\"").append(JsonStrings.escapeLikeGo(member.getName())).append('"');
         }
         if (member.getClientURLsCount() > 0) {
             text.append(",\"clientURLs\":").append(list(member.getClientURLsList()));
@@ -54,6 +55,6 @@ final class MembersPage implements PageHandler {
     }
 
     private static String list(List<String> texts) {
-        return texts.stream().map(text -> "\"" + Json.escape(text) + "\"").collect(Collectors.joining(",", "[", "]"));
+        return texts.stream().map(text -> "\"" + JsonStrings.escapeLikeGo(text) + "\"").collect(Collectors.joining(",", "[", "]"));
     }
 }

@@ -37,7 +37,7 @@ enum Part {
     TRACE_OTEL("dev.quoin.trace.otel", 6, API),
     CONSOLE("dev.quoin.console", 21, API, PROTOCOL),
     TESTKIT("dev.quoin.testkit", 190, API, PROTOCOL),
-    CLI("dev.quoin.cli", 30),
+    CLI("dev.quoin.cli", 30, API),
     CTL("dev.quoin.ctl", 180, API, CLI, PROTOCOL, SEAL),
     TRAINING("dev.quoin.training", 9, CTL, PROTOCOL),
     SERVER("dev.quoin.server", 200, API, CLI, CORE, BACKEND_SUPPORT, NET, SEAL),
