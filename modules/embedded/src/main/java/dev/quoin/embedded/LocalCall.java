@@ -1,6 +1,7 @@
 package dev.quoin.embedded;
 
 import dev.quoin.api.auth.Identity;
+import dev.quoin.api.internal.InProcessCall;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import java.nio.ByteBuffer;
@@ -10,25 +11,19 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** An in-process unary call that bypasses the network. */
-final class LocalCall implements Call {
-    private final String method;
+final class LocalCall extends InProcessCall {
     private final Executor loop;
     private final CompletableFuture<byte[]> answer = new CompletableFuture<>();
     private volatile byte[] message = new byte[0];
 
     LocalCall(String method, Executor loop) {
-        this.method = method;
+        super(method);
         this.loop = loop;
     }
 
     /** Returns a future for the response. On error, it fails with a {@link QuoinException} that has the error text. */
     CompletableFuture<byte[]> answer() {
         return answer;
-    }
-
-    @Override
-    public String method() {
-        return method;
     }
 
     @Override
@@ -47,31 +42,15 @@ final class LocalCall implements Call {
     }
 
     @Override
-    public long deadlineNanos() {
-        return Long.MAX_VALUE;
-    }
-
-    @Override
     public Executor loop() {
         return loop;
     }
 
     @Override
-    public ByteBuffer allocate(int size) {
-        return ByteBuffer.allocate(size);
-    }
-
-    @Override
     public void send(ByteBuffer part) {
-        send(List.of(part));
-    }
-
-    @Override
-    public void send(List<ByteBuffer> parts) {
-        ByteBuffer whole = ByteBuffer.allocate(
-                parts.stream().mapToInt(ByteBuffer::remaining).sum());
-        parts.forEach(whole::put);
-        message = whole.array();
+        byte[] bytes = new byte[part.remaining()];
+        part.get(bytes);
+        message = bytes;
     }
 
     @Override

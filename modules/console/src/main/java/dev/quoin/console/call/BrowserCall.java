@@ -1,6 +1,7 @@
 package dev.quoin.console.call;
 
 import dev.quoin.api.auth.Identity;
+import dev.quoin.api.internal.InProcessCall;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.console.web.Guard;
@@ -13,11 +14,10 @@ import org.jspecify.annotations.Nullable;
  * The base class of browser calls. Identifies the caller by token or by certificate. Certificates are safe to accept
  * here, because cross-origin requests have already been refused.
  */
-abstract class BrowserCall implements Call {
+abstract class BrowserCall extends InProcessCall {
     /** If this header is present, the core does not take the user from the connection's certificate. */
     private static final String BY_GATEWAY = "grpcgateway-accept";
 
-    private final String method;
     private final Executor loop;
     private final String address;
     private final @Nullable String token;
@@ -25,17 +25,12 @@ abstract class BrowserCall implements Call {
     private final Identity identity;
 
     BrowserCall(String method, PageRequest request) {
-        this.method = method;
+        super(method);
         loop = request.loop();
         address = request.client().address();
         token = request.headers().apply("authorization");
         forwarded = request.headers().apply(Guard.FORWARDED) != null;
         identity = request.client().identity().get();
-    }
-
-    @Override
-    public final String method() {
-        return method;
     }
 
     @Override
@@ -58,26 +53,8 @@ abstract class BrowserCall implements Call {
     }
 
     @Override
-    public final long deadlineNanos() {
-        return Long.MAX_VALUE;
-    }
-
-    @Override
     public final Executor loop() {
         return loop;
-    }
-
-    @Override
-    public ByteBuffer allocate(int size) {
-        return ByteBuffer.allocate(size);
-    }
-
-    @Override
-    public final void send(List<ByteBuffer> parts) {
-        ByteBuffer whole = ByteBuffer.allocate(
-                parts.stream().mapToInt(ByteBuffer::remaining).sum());
-        parts.forEach(whole::put);
-        send(whole.flip());
     }
 
     /** Returns the bytes of a message, without a copy if it spans its whole backing array. */

@@ -1,6 +1,7 @@
 package dev.quoin.core.concurrency;
 
 import dev.quoin.api.auth.Identity;
+import dev.quoin.api.internal.InProcessCall;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import java.nio.ByteBuffer;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * the same permissions, and it runs on the client's event loop. It continues after the client disconnects, because the
  * client's work must be undone.
  */
-final class InnerCall implements Call {
+final class InnerCall extends InProcessCall {
     /** Receives the responses on the client's event loop. */
     interface ResponseListener {
         /** Called for each response message. */
@@ -24,18 +25,12 @@ final class InnerCall implements Call {
     }
 
     private final Call client;
-    private final String method;
     private final ResponseListener listener;
 
     InnerCall(Call client, String method, ResponseListener listener) {
+        super(method);
         this.client = client;
-        this.method = method;
         this.listener = listener;
-    }
-
-    @Override
-    public String method() {
-        return method;
     }
 
     @Override
@@ -64,21 +59,8 @@ final class InnerCall implements Call {
     }
 
     @Override
-    public ByteBuffer allocate(int size) {
-        return ByteBuffer.allocate(size);
-    }
-
-    @Override
     public void send(ByteBuffer message) {
         client.loop().execute(() -> listener.message(message));
-    }
-
-    @Override
-    public void send(List<ByteBuffer> parts) {
-        ByteBuffer whole = ByteBuffer.allocate(
-                parts.stream().mapToInt(ByteBuffer::remaining).sum());
-        parts.forEach(part -> whole.put(part.duplicate()));
-        send(whole.flip());
     }
 
     @Override

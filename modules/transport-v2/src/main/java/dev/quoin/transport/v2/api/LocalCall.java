@@ -1,6 +1,7 @@
 package dev.quoin.transport.v2.api;
 
 import dev.quoin.api.auth.Identity;
+import dev.quoin.api.internal.InProcessCall;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.api.transport.StatusCode;
@@ -14,11 +15,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** An in-process call made by this plugin. Its responses are queued for the calling thread. */
-final class LocalCall implements Call {
+final class LocalCall extends InProcessCall {
     /** The number of queued messages at which backpressure applies. */
     private static final int MAX_WAITING = 64;
 
-    private final String method;
     private final PageRequest request;
     private final @Nullable String token;
     private final BlockingQueue<Part> parts = new LinkedBlockingQueue<>();
@@ -30,7 +30,7 @@ final class LocalCall implements Call {
     private record Part(@Nullable ByteBuffer message, StatusCode code, String text) {}
 
     LocalCall(String method, PageRequest request, @Nullable String token) {
-        this.method = method;
+        super(method);
         this.request = request;
         this.token = token;
     }
@@ -64,11 +64,6 @@ final class LocalCall implements Call {
     }
 
     @Override
-    public String method() {
-        return method;
-    }
-
-    @Override
     public @Nullable String header(String name) {
         return name.equals("token") ? token : null;
     }
@@ -86,18 +81,8 @@ final class LocalCall implements Call {
     }
 
     @Override
-    public long deadlineNanos() {
-        return Long.MAX_VALUE;
-    }
-
-    @Override
     public Executor loop() {
         return request.loop();
-    }
-
-    @Override
-    public ByteBuffer allocate(int size) {
-        return ByteBuffer.allocate(size);
     }
 
     @Override
@@ -106,14 +91,6 @@ final class LocalCall implements Call {
             waiting.incrementAndGet();
             parts.add(new Part(message, StatusCode.OK, ""));
         }
-    }
-
-    @Override
-    public void send(List<ByteBuffer> chunks) {
-        ByteBuffer whole = ByteBuffer.allocate(
-                chunks.stream().mapToInt(ByteBuffer::remaining).sum());
-        chunks.forEach(whole::put);
-        send(whole.flip());
     }
 
     @Override
