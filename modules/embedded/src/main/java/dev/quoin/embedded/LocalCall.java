@@ -2,10 +2,8 @@ package dev.quoin.embedded;
 
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.internal.InProcessCall;
-import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

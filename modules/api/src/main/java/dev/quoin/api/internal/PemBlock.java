@@ -30,7 +30,8 @@ public record PemBlock(String label, boolean encrypted, byte[] bytes) {
             boolean encrypted = headers.find() && headers.group().contains("ENCRYPTED");
             String base64 = headers.replaceFirst("").replaceAll("\\s", "");
             try {
-                blocks.add(new PemBlock(matcher.group(1), encrypted, Base64.getDecoder().decode(base64)));
+                blocks.add(new PemBlock(
+                        matcher.group(1), encrypted, Base64.getDecoder().decode(base64)));
             } catch (IllegalArgumentException e) {
                 // The caller reports a missing key or certificate.
             }

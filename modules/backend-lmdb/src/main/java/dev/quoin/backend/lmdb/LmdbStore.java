@@ -22,10 +22,8 @@ import dev.quoin.backend.support.layered.BaseView;
 import dev.quoin.backend.support.layered.Memtable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -9,10 +9,8 @@ import dev.quoin.backend.support.layered.BaseStore;
 import dev.quoin.backend.support.layered.BaseView;
 import dev.quoin.backend.support.layered.Memtable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 

@@ -3,10 +3,8 @@ package dev.quoin.backend.mapdb;
 import dev.quoin.api.internal.Fsync;
 import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * The empty file CREATED, which marks an initialized store. Without it, a missing page file would look like a new

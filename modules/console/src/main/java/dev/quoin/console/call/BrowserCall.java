@@ -2,11 +2,9 @@ package dev.quoin.console.call;
 
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.internal.InProcessCall;
-import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.console.web.Guard;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 

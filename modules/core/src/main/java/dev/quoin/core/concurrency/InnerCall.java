@@ -5,7 +5,6 @@ import dev.quoin.api.internal.InProcessCall;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 

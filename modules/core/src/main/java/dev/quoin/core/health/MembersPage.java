@@ -46,7 +46,9 @@ final class MembersPage implements PageHandler {
             text.append(",\"isLearner\":true");
         }
         if (!member.getName().isEmpty()) {
-            text.append(",\"name\":\"").append(JsonStrings.escapeLikeGo(member.getName())).append('"');
+            text.append(",\"name\":\"")
+                    .append(JsonStrings.escapeLikeGo(member.getName()))
+                    .append('"');
         }
         if (member.getClientURLsCount() > 0) {
             text.append(",\"clientURLs\":").append(list(member.getClientURLsList()));
@@ -55,6 +57,8 @@ final class MembersPage implements PageHandler {
     }
 
     private static String list(List<String> texts) {
-        return texts.stream().map(text -> "\"" + JsonStrings.escapeLikeGo(text) + "\"").collect(Collectors.joining(",", "[", "]"));
+        return texts.stream()
+                .map(text -> "\"" + JsonStrings.escapeLikeGo(text) + "\"")
+                .collect(Collectors.joining(",", "[", "]"));
     }
 }

@@ -26,9 +26,8 @@ class ApiPageIT {
     void examplesPrintWhatThePageShows(@TempDir Path directory) throws IOException {
         String page = Files.readString(PAGE);
         List<MatchResult> examples = EXAMPLE.matcher(page).results().toList();
-        assertThat(examples)
-                .isNotEmpty()
-                .hasSize((int) page.lines().filter("```sh"::equals).count());
+        assertThat(examples).isNotEmpty().hasSize((int)
+                page.lines().filter("```sh"::equals).count());
         ServerProgram program = ServerProgram.underTest();
         String path = program.executable().getParent() + File.pathSeparator + System.getenv("PATH");
         try (Node node = NodeSpec.of(program, directory.resolve("data")).start()) {

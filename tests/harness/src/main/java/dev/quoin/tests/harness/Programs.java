@@ -33,7 +33,8 @@ public final class Programs {
      * @throws IllegalStateException if the program is required and was not found
      */
     public static <T> Optional<T> failIfRequired(String name, Optional<T> found) {
-        List<String> required = List.of(System.getenv().getOrDefault(REQUIRED, "").split(" "));
+        List<String> required =
+                List.of(System.getenv().getOrDefault(REQUIRED, "").split(" "));
         if (found.isEmpty() && required.contains(name)) {
             throw new IllegalStateException(name + " is missing, but " + REQUIRED + " lists it");
         }

@@ -1,7 +1,5 @@
 package dev.quoin.core.auth.token;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.quoin.api.internal.PemBlock;
 import dev.quoin.api.internal.Pkcs8;
 import java.io.ByteArrayInputStream;
@@ -13,10 +11,7 @@ import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * One object of a PEM file: a key or a certificate.

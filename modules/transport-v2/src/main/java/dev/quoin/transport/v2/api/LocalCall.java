@@ -2,11 +2,9 @@ package dev.quoin.transport.v2.api;
 
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.internal.InProcessCall;
-import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.api.transport.StatusCode;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
