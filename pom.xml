@@ -109,6 +109,7 @@
     <!-- linux64 holds the libraries of all processors for Linux; the profile mac has those of macOS -->
     <rocksdb.classifier>linux64</rocksdb.classifier>
     <postgresql.version>42.7.15</postgresql.version>
+    <checker-qual.version>3.37.0</checker-qual.version>
     <kafka.version>4.4.0</kafka.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <jose-jwt.version>10.10</jose-jwt.version>

@@ -40,16 +40,36 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Checks our files independently in tests, and brings in the native library that is extracted below. -->
+      <!-- Checks our files independently in tests. -->
       <groupId>org.lmdbjava</groupId>
       <artifactId>lmdbjava</artifactId>
       <version>${lmdbjava.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- The compiler plugin warns about this jar's name, so it is added only when the tests run. -->
+        <exclusion>
+          <groupId>org.lmdbjava</groupId>
+          <artifactId>native</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <additionalClasspathDependencies>
+            <additionalClasspathDependency>
+              <groupId>org.lmdbjava</groupId>
+              <artifactId>native</artifactId>
+              <version>${lmdb-native.version}</version>
+            </additionalClasspathDependency>
+          </additionalClasspathDependencies>
+        </configuration>
+      </plugin>
       <plugin>
         <!-- Copy only the native library into our jar, because its own jar has no valid module name. -->
         <groupId>org.apache.maven.plugins</groupId>

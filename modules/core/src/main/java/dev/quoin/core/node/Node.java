@@ -56,7 +56,7 @@ public final class Node implements AutoCloseable {
     /** Preloads the protobuf runtime, which is slow to load, before a node is created. */
     public static void prepare() {
         // The call initializes the class; its result is not needed.
-        var unused = Member.getDefaultInstance();
+        var _ = Member.getDefaultInstance();
     }
 
     /** Returns the tables that the backend must be opened with. */
