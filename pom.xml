@@ -154,8 +154,6 @@
     <quoin.process.tags>smoke</quoin.process.tags>
     <!-- Test output goes to target/*-reports/*-output.txt; failures are printed in any case. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <surefire.printSummary>false</surefire.printSummary>
-    <failsafe.printSummary>false</failsafe.printSummary>
     <!-- Only the short tier of tests leaves out the AOT cache and the packages. -->
     <quoin.cache.skip>true</quoin.cache.skip>
     <quoin.packages.skip>true</quoin.packages.skip>
@@ -802,6 +800,10 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Prints the totals and the failures of each module, instead of two lines for each class. -->
+            <statelessTestsetInfoReporter>
+              <disable>true</disable>
+            </statelessTestsetInfoReporter>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
             </systemPropertyVariables>
@@ -817,6 +819,10 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Prints the totals and the failures of each module, instead of two lines for each class. -->
+            <statelessTestsetInfoReporter>
+              <disable>true</disable>
+            </statelessTestsetInfoReporter>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
             </systemPropertyVariables>
