@@ -55,7 +55,7 @@ public final class ConfChangeCodec {
         WireReader in = reader(entry.data());
         long id = 0;
         while (nextField(in)) {
-            id = in.field() == 1 ? in.fieldValue() : id;
+            id = in.field() == 1 ? in.requireValue() : id;
         }
         return id;
     }
@@ -80,9 +80,11 @@ public final class ConfChangeCodec {
         byte[] context = Entry.NO_DATA;
         while (nextField(in)) {
             switch (in.field()) {
-                case 2 -> type = ChangeType.ofCode(in.fieldValue());
-                case 3 -> nodeId = in.fieldValue();
-                case 4 -> context = in.fieldBytes();
+                // Checked here, so that the leader appends no entry on which proposalId fails.
+                case 1 -> in.requireValue();
+                case 2 -> type = ChangeType.ofCode(in.requireValue());
+                case 3 -> nodeId = in.requireValue();
+                case 4 -> context = in.requireBytes();
                 default -> {}
             }
         }
@@ -96,9 +98,9 @@ public final class ConfChangeCodec {
         byte[] context = Entry.NO_DATA;
         while (nextField(in)) {
             switch (in.field()) {
-                case 1 -> transition = Transition.ofCode(in.fieldValue());
-                case 2 -> changes.add(decodeOne(in.fieldBytes()));
-                case 3 -> context = in.fieldBytes();
+                case 1 -> transition = Transition.ofCode(in.requireValue());
+                case 2 -> changes.add(decodeOne(in.requireBytes()));
+                case 3 -> context = in.requireBytes();
                 default -> {}
             }
         }
@@ -111,8 +113,8 @@ public final class ConfChangeCodec {
         long nodeId = 0;
         while (nextField(in)) {
             switch (in.field()) {
-                case 1 -> type = ChangeType.ofCode(in.fieldValue());
-                case 2 -> nodeId = in.fieldValue();
+                case 1 -> type = ChangeType.ofCode(in.requireValue());
+                case 2 -> nodeId = in.requireValue();
                 default -> {}
             }
         }
@@ -124,9 +126,12 @@ public final class ConfChangeCodec {
                 data, 0, data.length, problem -> new ConfChangeException("damaged membership change: " + problem));
     }
 
-    /** Advances to the next field. A membership change has no fixed-width fields, so one indicates corruption. */
+    /**
+     * Advances to the next field. A membership change has no fixed-width fields, so one indicates corruption. Other
+     * unknown fields are skipped whatever their number, because a stored log may contain them.
+     */
     private static boolean nextField(WireReader in) {
-        boolean found = in.nextField();
+        boolean found = in.nextFieldWithAnyNumber();
         if (found && in.isFixedWidthField()) {
             throw in.damaged("fixed-width field " + in.field());
         }

@@ -38,15 +38,21 @@ public final class WireReader {
 
     /** Advances to the next protobuf field. Returns false at the end of the message. */
     public boolean nextField() {
+        boolean found = nextFieldWithAnyNumber();
+        if (found && field <= 0) {
+            throw damaged("field number " + field);
+        }
+        return found;
+    }
+
+    /** Like {@link #nextField}, but also accepts the field numbers below 1, which protobuf forbids. */
+    public boolean nextFieldWithAnyNumber() {
         if (position == end) {
             return false;
         }
         long tag = varint();
         field = (int) (tag >>> 3);
         wireType = (int) (tag & 7);
-        if (field <= 0) {
-            throw damaged("field number " + field);
-        }
         fieldValue = wireType == VARINT ? varint() : 0;
         int length = switch (wireType) {
             case VARINT -> 0;
@@ -79,6 +85,24 @@ public final class WireReader {
     /** Returns a copy of the current field's bytes, which is empty if the field is not length-delimited. */
     public byte[] fieldBytes() {
         return Arrays.copyOfRange(message, fieldStart, position);
+    }
+
+    /** Returns the value of the current field, which must be a varint. */
+    public long requireValue() {
+        requireWireType(VARINT);
+        return fieldValue;
+    }
+
+    /** Returns a copy of the bytes of the current field, which must be length-delimited. */
+    public byte[] requireBytes() {
+        requireWireType(LENGTH_DELIMITED);
+        return fieldBytes();
+    }
+
+    private void requireWireType(int expected) {
+        if (wireType != expected) {
+            throw damaged("field " + field + " has wire type " + wireType + " instead of " + expected);
+        }
     }
 
     /** Returns a reader for the current field as a nested message. */

@@ -10,6 +10,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests etcd's encoding of membership changes. */
 class ConfChangeCodecTest {
@@ -69,6 +72,38 @@ class ConfChangeCodecTest {
                 }
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CONF_CHANGE, 0a0105, field 1 has wire type 2 instead of 0",
+        "CONF_CHANGE, 0805120101, field 2 has wire type 2 instead of 0",
+        "CONF_CHANGE, 080510011a0107, field 3 has wire type 2 instead of 0",
+        "CONF_CHANGE, 0805100118072001, field 4 has wire type 0 instead of 2",
+        "CONF_CHANGE, 1d07000000, fixed-width field 3",
+        "CONF_CHANGE, 490700000000000000, fixed-width field 9",
+        "CONF_CHANGE, 1b, wire type 3",
+        "CONF_CHANGE_V2, 0a0102, field 1 has wire type 2 instead of 0",
+        "CONF_CHANGE_V2, 1007, field 2 has wire type 0 instead of 2",
+        "CONF_CHANGE_V2, 1807, field 3 has wire type 0 instead of 2",
+        "CONF_CHANGE_V2, 12030a0101, field 1 has wire type 2 instead of 0",
+        "CONF_CHANGE_V2, 1203120107, field 2 has wire type 2 instead of 0"
+    })
+    void rejectsWrongWireType(EntryType type, String hex, String problem) {
+        assertThatThrownBy(() -> decode(type, hex))
+                .isInstanceOf(ConfChangeException.class)
+                .hasMessageStartingWith("damaged membership change: " + problem + " at byte ");
+    }
+
+    /** The variants of one change: plain, reordered, with a repeated field, and with unknown fields 9 and 0. */
+    @ParameterizedTest
+    @ValueSource(strings = {"10011807", "18071001", "180310011807", "100118074801", "4a02787910011807", "100118070000"})
+    void acceptsAnyFieldOrderAndUnknownFields(String hex) {
+        assertThat(decode(EntryType.CONF_CHANGE, hex).shortForm()).isEqualTo("r7");
+    }
+
+    private static ConfChange decode(EntryType type, String hex) {
+        return ConfChangeCodec.decode(new Entry(1, 1, type, HexFormat.of().parseHex(hex)));
     }
 
     @Test
