@@ -18,16 +18,38 @@ public final class Corpora {
 
     private Corpora() {}
 
-    /** Returns the directory that {@link #LOCATION} names, or nothing if it is not set. */
-    public static Optional<Path> directory() {
-        return Optional.ofNullable(System.getProperty(LOCATION, System.getenv(LOCATION)))
-                .filter(location -> !location.isEmpty())
-                .map(Path::of);
+    /** Returns the value of {@link #LOCATION}, or nothing if it is not set. */
+    public static Optional<String> location() {
+        return Optional.ofNullable(System.getProperty(LOCATION, System.getenv(LOCATION)));
     }
 
-    /** Returns the files of one kind. */
-    public static List<Path> files(Path directory, String kind) {
-        try (Stream<Path> files = Files.list(directory.resolve(kind))) {
+    /**
+     * Returns all files of the corpora.
+     *
+     * @param location the value of {@link #LOCATION}
+     * @throws AssertionError if the location does not hold exactly the expected number of files
+     */
+    public static List<Path> files(String location) {
+        return Stream.of(
+                        files(location, "interaction", 28),
+                        files(location, "quorum", 4),
+                        files(location, "confchange", 9))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Path> files(String location, String kind, int expected) {
+        Path directory = Path.of(location).resolve(kind).toAbsolutePath();
+        List<Path> files = Files.isDirectory(directory) ? list(directory) : List.of();
+        if (files.size() != expected) {
+            throw new AssertionError("%s is '%s', but %s has %d test files instead of %d"
+                    .formatted(LOCATION, location, directory, files.size(), expected));
+        }
+        return files;
+    }
+
+    private static List<Path> list(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(path -> path.toString().endsWith(".txt"))
                     .sorted()
                     .toList();
