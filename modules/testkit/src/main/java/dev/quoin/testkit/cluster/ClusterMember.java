@@ -25,6 +25,8 @@ final class ClusterMember {
     private final MemberSite site;
     private final Opener opener;
     private final RandomGenerator random;
+    private final RandomGenerator upgrades;
+    private boolean spoolsSnapshots;
     private @Nullable MemberProcess process;
     private @Nullable StateMachine machine;
     private boolean retired;
@@ -53,6 +55,8 @@ final class ClusterMember {
         this.site = site;
         this.opener = opener;
         this.random = site.host().simulation().random(site.name() + " store");
+        this.upgrades = site.host().simulation().random(site.name() + " upgrades");
+        this.spoolsSnapshots = Scenario.startsWithSnapshotFiles(site.host().simulation().seed());
     }
 
     MemberSite site() {
@@ -92,6 +96,14 @@ final class ClusterMember {
             throw new IllegalStateException(name() + " is not running");
         }
         return now.member;
+    }
+
+    /**
+     * Returns true if this process writes incoming snapshots to files instead of staging them. Any restart may
+     * upgrade the member to staging, and the new process must then install a file that the old one left.
+     */
+    boolean spoolsSnapshots() {
+        return spoolsSnapshots;
     }
 
     void setMachine(StateMachine opened) {
@@ -157,6 +169,7 @@ final class ClusterMember {
     }
 
     private void onProcessExit() {
+        spoolsSnapshots &= upgrades.nextBoolean();
         paused = false;
         site.network().disconnect(id());
         MemberProcess ended = process;

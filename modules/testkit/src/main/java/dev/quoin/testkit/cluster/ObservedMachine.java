@@ -18,10 +18,18 @@ import java.util.List;
 final class ObservedMachine implements StateMachine {
     private final StateMachine machine;
     private final Observer observer;
+    private final boolean spoolsSnapshots;
 
-    ObservedMachine(StateMachine machine, Observer observer) {
+    /**
+     * Wraps a state machine.
+     *
+     * @param spoolsSnapshots whether to hide that the state machine can stage snapshots, so that the engine writes them
+     *     to files first
+     */
+    ObservedMachine(StateMachine machine, Observer observer, boolean spoolsSnapshots) {
         this.machine = machine;
         this.observer = observer;
+        this.spoolsSnapshots = spoolsSnapshots;
     }
 
     /** Receives the events of a state machine. Its methods must not throw. */
@@ -78,6 +86,21 @@ final class ObservedMachine implements StateMachine {
     }
 
     @Override
+    public byte[] contextForEtcd(MemberChange change) {
+        return machine.contextForEtcd(change);
+    }
+
+    @Override
+    public byte[] commandForEtcd(byte[] command, long member) {
+        return machine.commandForEtcd(command, member);
+    }
+
+    @Override
+    public boolean stagesSnapshots() {
+        return !spoolsSnapshots && machine.stagesSnapshots();
+    }
+
+    @Override
     public SnapshotSource openSnapshot() {
         return machine.openSnapshot();
     }
@@ -89,6 +112,11 @@ final class ObservedMachine implements StateMachine {
             @Override
             public void write(ByteBuffer part) throws IOException {
                 sink.write(part);
+            }
+
+            @Override
+            public void prepare() throws IOException {
+                sink.prepare();
             }
 
             @Override

@@ -1,5 +1,7 @@
 package dev.quoin.testkit.cluster;
 
+import dev.quoin.testkit.host.Simulation;
+
 /**
  * The kind of a run. Some bugs need several rare events in a row, which random faults alone would seldom produce. The
  * last digit of the seed selects the scenario. All scenarios run all checks.
@@ -34,6 +36,14 @@ public enum Scenario {
             case 9 -> SOLE_VOTER;
             default -> MIXED;
         };
+    }
+
+    /**
+     * Returns true if the members of a run start by writing incoming snapshots to files, as earlier releases did. This
+     * holds for 25% of the seeds of each scenario. In the other seeds, members stage snapshots from the start.
+     */
+    public static boolean startsWithSnapshotFiles(long seed) {
+        return new Simulation(seed).random("snapshot files").nextInt(4) == 0;
     }
 
     /** Returns the factor by which members must raise their heartbeat interval and their timeouts. */

@@ -45,7 +45,8 @@ final class World {
 
     private StateMachine observe(ClusterMember member, StateMachine machine) {
         member.setMachine(machine);
-        return new ObservedMachine(machine, checks.new Member(member));
+        trace.add(member.name(), () -> member.spoolsSnapshots() ? "spools snapshots to files" : "stages snapshots");
+        return new ObservedMachine(machine, checks.new Member(member), member.spoolsSnapshots());
     }
 
     /** Returns a random member that is ready to serve, or null if there is none. */

@@ -6,6 +6,7 @@ import dev.quoin.testkit.cluster.ClusterRun;
 import dev.quoin.testkit.cluster.MemberFactory;
 import dev.quoin.testkit.cluster.Scenario;
 import dev.quoin.testkit.cluster.SeedResult;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,14 +104,17 @@ class PlantedBugsTest {
                 "promised until");
     }
 
-    /** Three safeguards prevent this bug, and each is sufficient, so all are removed. */
+    /**
+     * Three safeguards prevent this bug, and each is sufficient, so all are removed. It also needs a snapshot file,
+     * because a member acknowledges a staged snapshot only after it has installed it.
+     */
     @Test
     void leasesNotTakenOverAfterSnapshot() {
         find(
                 withoutLeaseBarrier("a leader does not time the leases of a snapshot that it installs")
                         .inCore("node/AppliedEvents", "storage.lessor.storeReplaced();", "")
                         .inConsensus("runtime/StallMonitor", "if (work.isInstalling()) {", "if (false) {"),
-                Scenario.INSTALLING_LEADER,
+                withSnapshotFiles(Scenario.INSTALLING_LEADER),
                 "all leases have ended");
     }
 
@@ -125,6 +129,15 @@ class PlantedBugsTest {
                         .inConsensus("runtime/RaftDriver", " && decision.index() > restoredIndex", ""),
                 Scenario.OVERTAKING_SNAPSHOTS,
                 "a different configuration");
+    }
+
+    @Test
+    void logTruncatedBeforeStagedSnapshotIsCommitted() {
+        find(
+                PlantedBug.of("the log is truncated before the store has switched to a staged snapshot")
+                        .inConsensus("runtime/RaftWork", "toLog.hold(true);", ""),
+                Scenario.LARGE_REQUESTS,
+                "the store has applied entries only up to");
     }
 
     @Test
@@ -169,11 +182,19 @@ class PlantedBugsTest {
         find(bug, Scenario.MIXED, named);
     }
 
-    /** @param named text that the first line of the violation must contain */
+    private static LongPredicate withSnapshotFiles(Scenario scenario) {
+        return seed -> Scenario.of(seed) == scenario && Scenario.startsWithSnapshotFiles(seed);
+    }
+
     private void find(PlantedBug bug, Scenario scenario, String named) {
+        find(bug, seed -> Scenario.of(seed) == scenario, named);
+    }
+
+    /** @param named text that the first line of the violation must contain */
+    private void find(PlantedBug bug, LongPredicate selected, String named) {
         MemberFactory members = BuggyMembers.members(compiler.compile(bug));
         long[] seeds = LongStream.iterate(1, seed -> seed + 1)
-                .filter(seed -> Scenario.of(seed) == scenario)
+                .filter(selected)
                 .limit(MAX_SEEDS)
                 .toArray();
         for (int i = 0; i < seeds.length; i++) {
