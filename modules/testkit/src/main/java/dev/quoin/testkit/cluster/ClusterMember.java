@@ -56,7 +56,8 @@ final class ClusterMember {
         this.opener = opener;
         this.random = site.host().simulation().random(site.name() + " store");
         this.upgrades = site.host().simulation().random(site.name() + " upgrades");
-        this.spoolsSnapshots = Scenario.startsWithSnapshotFiles(site.host().simulation().seed());
+        this.spoolsSnapshots =
+                Scenario.startsWithSnapshotFiles(site.host().simulation().seed());
     }
 
     MemberSite site() {
@@ -99,8 +100,8 @@ final class ClusterMember {
     }
 
     /**
-     * Returns true if this process writes incoming snapshots to files instead of staging them. Any restart may
-     * upgrade the member to staging, and the new process must then install a file that the old one left.
+     * Returns true if this process writes incoming snapshots to files instead of staging them. Any restart may upgrade
+     * the member to staging, and the new process must then install a file that the old one left.
      */
     boolean spoolsSnapshots() {
         return spoolsSnapshots;
