@@ -17,9 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests key rotation by an issuer that publishes its keys at a URL. */
 final class KeyRotationTest {
@@ -51,12 +54,21 @@ final class KeyRotationTest {
     }
 
     private void open(Issuer issuer) {
+        open(issuer, "sub");
+    }
+
+    private void open(Issuer issuer, String usernameClaim) {
         published = issuer.keys();
         OidcAuthProvider provider = new OidcAuthProvider();
         Map<String, String> configuration = Map.of(
-                "issuer", Issuer.NAME,
-                "audience", Issuer.AUDIENCE,
-                "keys", "http://127.0.0.1:" + server.getAddress().getPort() + "/keys");
+                "issuer",
+                Issuer.NAME,
+                "audience",
+                Issuer.AUDIENCE,
+                "username-claim",
+                usernameClaim,
+                "keys",
+                "http://127.0.0.1:" + server.getAddress().getPort() + "/keys");
         opened = provider.open(
                 provider.configSpec().read(configuration),
                 new AuthContext(host, Path.of("none"), List.of(), List.of()));
@@ -91,6 +103,39 @@ final class KeyRotationTest {
             host.simulation().runUntilIdle();
         }
         assertThat(asked.get()).isEqualTo(2);
+    }
+
+    @Test
+    void startsWhileIssuerIsUnavailableAndRetries() {
+        Issuer issuer = new Issuer("old");
+        status = 503;
+        open(issuer);
+        assertThat(knows(issuer.token("alice"))).isFalse();
+        status = 200;
+        host.simulation().runFor(Duration.ofSeconds(2));
+        assertThat(knows(issuer.token("alice"))).isTrue();
+    }
+
+    @Test
+    void startsWhileIssuerRefusesConnections() {
+        Issuer issuer = new Issuer("old");
+        server.stop(0);
+        open(issuer);
+        assertThat(knows(issuer.token("alice"))).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"email", "phone_number"})
+    void refusesUnverifiedUserName(String claim) {
+        Issuer issuer = new Issuer("old");
+        open(issuer, claim);
+        Function<Object, String> token =
+                verified -> issuer.token(claims -> claims.claim(claim, "alice").claim(claim + "_verified", verified));
+        assertThat(knows(token.apply(false))).isFalse();
+        assertThat(knows(token.apply("false"))).isFalse();
+        assertThat(knows(token.apply(true))).isTrue();
+        assertThat(knows(token.apply("true"))).isTrue();
+        assertThat(knows(token.apply(null))).isTrue();
     }
 
     @Test

@@ -103,12 +103,7 @@ final class OidcConformanceTest extends AuthProviderConformance {
         mistakes.put(with(good, "keys", text.toString()), text + ": not a JSON Web Key Set");
         mistakes.put(with(good, "keys", empty.toString()), empty + ": holds no public key");
         mistakes.put(with(good, "keys", "http://192.0.2.1/keys"), "http://192.0.2.1/keys: must be https");
-        mistakes.put(
-                with(good, "keys", "http://127.0.0.1:1/keys"),
-                "http://127.0.0.1:1/keys: cannot be read: no connection");
-        mistakes.put(
-                with(good, "keys", "https://no-such-host.invalid/keys"),
-                "https://no-such-host.invalid/keys: cannot be read: no such host");
+        mistakes.put(with(good, "keys", "https://me:secret@127.0.0.1/keys"), "the URL: contains credentials");
         mistakes.put(with(good, "keys-interval", "0"), "--oidc-keys-interval must be at least 1s");
         return mistakes;
     }

@@ -19,6 +19,12 @@ public interface KeyFetcher {
     /** Returns the path or URL, for error messages. */
     String location();
 
+    /** Returns true if the keys come from another service, whose failures must not prevent a start. */
+    boolean isRemote();
+
+    /** Aborts the current fetch and all later ones, if they could block for long. Any thread may call this. */
+    default void abort() {}
+
     /**
      * Returns a fetcher for a path or URL.
      *
@@ -34,6 +40,9 @@ public interface KeyFetcher {
                 throw new KeysException(location, "not a path: " + e.getReason());
             }
         }
+        if (location.matches("[^/]*//[^/?#]*@.*")) {
+            throw new KeysException("the URL", "contains credentials, which are never sent and other users can see");
+        }
         URI url;
         try {
             url = URI.create(location);
@@ -44,7 +53,7 @@ public interface KeyFetcher {
         if (lower.startsWith("http://") && !local) {
             throw new KeysException(location, "must be https, because forged keys would allow impersonating any user");
         }
-        return new KeyUrl(url);
+        return new KeyUrl(url, KeyUrl.TIMEOUT);
     }
 
     /**

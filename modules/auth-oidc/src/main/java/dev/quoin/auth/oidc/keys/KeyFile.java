@@ -16,6 +16,11 @@ record KeyFile(Path path) implements KeyFetcher {
     }
 
     @Override
+    public boolean isRemote() {
+        return false;
+    }
+
+    @Override
     public String text() throws KeysException {
         try (InputStream in = Files.newInputStream(path)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);

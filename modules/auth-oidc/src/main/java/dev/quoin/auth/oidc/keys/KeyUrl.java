@@ -1,7 +1,5 @@
 package dev.quoin.auth.oidc.keys;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,12 +9,34 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** A key set at a URL. Redirects are not followed, because an issuer announces a new location in its own metadata. */
-record KeyUrl(URI url) implements KeyFetcher {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+final class KeyUrl implements KeyFetcher {
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+
     private static final int OK = 200;
     private static final int MAX_CAUSES = 10;
+
+    private final URI url;
+    private final Duration timeout;
+    private volatile @Nullable Future<?> pending;
+    private volatile boolean aborted;
+
+    /**
+     * Creates a fetcher.
+     *
+     * @param timeout the limit for a whole fetch. The HTTP client's own timeout would not cover the response body
+     */
+    KeyUrl(URI url, Duration timeout) {
+        this.url = url;
+        this.timeout = timeout;
+    }
 
     @Override
     public String location() {
@@ -24,27 +44,46 @@ record KeyUrl(URI url) implements KeyFetcher {
     }
 
     @Override
+    public boolean isRemote() {
+        return true;
+    }
+
+    @Override
+    public void abort() {
+        aborted = true;
+        Future<?> fetch = pending;
+        if (fetch != null) {
+            fetch.cancel(true);
+        }
+    }
+
+    @Override
     public String text() throws KeysException {
-        HttpRequest request = HttpRequest.newBuilder(url).timeout(TIMEOUT).build();
-        try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
-            HttpResponse<InputStream> response = client.send(request, BodyHandlers.ofInputStream());
-            try (InputStream body = response.body()) {
-                if (response.statusCode() != OK) {
-                    throw new KeysException(location(), "responded with status " + response.statusCode());
-                }
-                byte[] bytes = body.readNBytes(MAX_BYTES + 1);
-                if (bytes.length > MAX_BYTES) {
-                    throw new KeysException(location(), "response is larger than 1 MiB");
-                }
-                return new String(bytes, StandardCharsets.UTF_8);
-            } finally {
-                client.shutdownNow();
+        HttpClient client = HttpClient.newHttpClient();
+        try {
+            Future<HttpResponse<String>> fetch = client.sendAsync(
+                    HttpRequest.newBuilder(url).build(),
+                    BodyHandlers.limiting(BodyHandlers.ofString(StandardCharsets.UTF_8), MAX_BYTES));
+            pending = fetch;
+            // A concurrent abort may have missed this fetch.
+            if (aborted) {
+                fetch.cancel(true);
             }
-        } catch (IOException | IllegalArgumentException e) {
-            throw new KeysException(location(), "cannot be read: " + reason(e));
+            HttpResponse<String> response = fetch.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            if (response.statusCode() != OK) {
+                throw new KeysException(location(), "responded with status " + response.statusCode());
+            }
+            return response.body();
+        } catch (TimeoutException e) {
+            throw new KeysException(location(), "no complete response within " + timeout.toMillis() + " ms");
+        } catch (ExecutionException | CancellationException | IllegalArgumentException e) {
+            Throwable cause = e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e;
+            throw new KeysException(location(), "cannot be read: " + reason(cause));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new KeysException(location(), "not read because the member is stopping");
+        } finally {
+            client.shutdownNow();
         }
     }
 
@@ -52,7 +91,7 @@ record KeyUrl(URI url) implements KeyFetcher {
      * Returns the message of the innermost cause that has one. The JDK's HTTP client often wraps the cause in an
      * exception without a message.
      */
-    private static String reason(Exception failure) {
+    private static String reason(Throwable failure) {
         String message = failure instanceof ConnectException
                 ? "no connection"
                 : failure.getClass().getSimpleName();

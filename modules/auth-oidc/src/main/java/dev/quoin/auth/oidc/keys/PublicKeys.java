@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The issuer's current public keys. A dedicated thread refreshes them periodically, and sooner if a token names an
- * unknown key. If a refresh fails, the old keys stay in use. Any thread may call {@link #current} and {@link #missed}.
+ * unknown key. If a refresh fails, the old keys stay in use. Until the first fetch succeeds there are no keys, so every
+ * token is refused. Any thread may call {@link #current} and {@link #missed}.
  */
 public final class PublicKeys implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PublicKeys.class);
@@ -19,12 +20,16 @@ public final class PublicKeys implements AutoCloseable {
     /** Minimum interval for refreshes on demand, so that forged tokens cannot make the member flood the issuer. */
     private static final long MIN_REFRESH_NANOS = Duration.ofSeconds(10).toNanos();
 
+    /** The interval between attempts until the first fetch succeeds. */
+    private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+
     private final Host host;
     private final KeyFetcher fetcher;
     private final long intervalNanos;
     private final Agent agent;
     private final AtomicLong lastRefresh;
     private volatile Version current;
+    private volatile boolean closed;
     private @Nullable String fault;
 
     /**
@@ -35,18 +40,24 @@ public final class PublicKeys implements AutoCloseable {
     public record Version(JWKSet keys, long number) {}
 
     /**
-     * Fetches the keys and starts the refresh thread.
+     * Fetches the keys and starts the refresh thread. The issuer may be down, for example because it runs on the
+     * Kubernetes cluster whose data this member stores.
      *
-     * @throws KeysException if the keys cannot be fetched
+     * @throws KeysException if the keys are in a file that cannot be read
      */
     public PublicKeys(Host host, KeyFetcher fetcher, Duration interval) throws KeysException {
         this.host = host;
         this.fetcher = fetcher;
         intervalNanos = interval.toNanos();
-        current = new Version(fetcher.fetch(), 1);
+        if (fetcher.isRemote()) {
+            current = new Version(new JWKSet(), 0);
+            read();
+        } else {
+            current = new Version(fetcher.fetch(), 1);
+        }
         lastRefresh = new AtomicLong(host.clock().nanoTime());
         agent = host.startAgent("oidc-keys", 1, () -> {});
-        agent.schedule(intervalNanos, this::again);
+        scheduleRefresh();
     }
 
     /** Returns the current keys. */
@@ -66,10 +77,14 @@ public final class PublicKeys implements AutoCloseable {
         }
     }
 
+    private void scheduleRefresh() {
+        agent.schedule(current.keys().isEmpty() ? RETRY_NANOS : intervalNanos, this::again);
+    }
+
     private void again() {
         lastRefresh.set(host.clock().nanoTime());
         read();
-        agent.schedule(intervalNanos, this::again);
+        scheduleRefresh();
     }
 
     private void read() {
@@ -84,17 +99,22 @@ public final class PublicKeys implements AutoCloseable {
             }
             fault = null;
         } catch (KeysException e) {
-            if (!e.getMessage().equals(fault)) {
+            if (!closed && !e.getMessage().equals(fault)) {
                 fault = e.getMessage();
                 LOG.atError()
                         .addKeyValue("error", fault)
-                        .log("cannot read the keys of the OpenID issuer; the previous keys stay in use");
+                        .log(
+                                current.keys().isEmpty()
+                                        ? "cannot read the keys of the OpenID issuer; refusing its tokens and retrying"
+                                        : "cannot read the keys of the OpenID issuer; the previous keys stay in use");
             }
         }
     }
 
     @Override
     public void close() {
+        closed = true;
+        fetcher.abort();
         agent.close();
     }
 }

@@ -101,11 +101,20 @@ public final class TokenVerifier {
                 && until != null
                 && until.getTime() + SKEW_MILLIS > now
                 && (from == null || from.getTime() - SKEW_MILLIS <= now);
-        if (!fits || name == null || name.isEmpty()) {
+        if (!fits || name == null || name.isEmpty() || isUnverified(claims)) {
             return Identity.anonymous();
         }
         Identity identity = new Identity(name, Identity.TOKEN);
         recent.keep(token, identity, version.number(), until.getTime() + SKEW_MILLIS);
         return identity;
+    }
+
+    /**
+     * Returns true if the issuer declares the user name unverified, with {@code email_verified} or
+     * {@code phone_number_verified} (OpenID Connect Core, section 5.1). Some issuers send these claims as strings.
+     */
+    private boolean isUnverified(JWTClaimsSet claims) {
+        Object verified = claims.getClaim(rules.usernameClaim() + "_verified");
+        return verified != null && !verified.toString().equals("true");
     }
 }
