@@ -105,6 +105,7 @@
     <mapdb.version>3.1.0</mapdb.version>
     <mapdb-collections.version>10.4.0</mapdb-collections.version>
     <mapdb-guava.version>33.6.0-jre</mapdb-guava.version>
+    <failureaccess.version>1.0.3</failureaccess.version>
     <rocksdb.version>10.10.1</rocksdb.version>
     <!-- linux64 holds the libraries of all processors for Linux; the profile mac has those of macOS -->
     <rocksdb.classifier>linux64</rocksdb.classifier>

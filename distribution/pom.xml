@@ -185,6 +185,45 @@
       <artifactId>quoin-console</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-log-postgres</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-log-kafka</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-transport-v2</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-transport-grpcjava</artifactId>
+      <scope>runtime</scope>
+      <exclusions>
+        <!-- An empty jar, and annotations that only compilers read. -->
+        <exclusion>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-context</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.android</groupId>
+          <artifactId>annotations</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.code.findbugs</groupId>
+          <artifactId>jsr305</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>animal-sniffer-annotations</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -277,8 +316,9 @@
             </configuration>
           </execution>
           <execution>
-            <!-- MapDB's directory has the same file, because either plugin may be selected alone. -->
-            <id>kotlin-of-traces</id>
+            <!-- Maven assigns each of these libraries to another plugin. Both need a copy, because either may be
+                 selected alone. -->
+            <id>shared-libraries</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>copy</goal>
@@ -289,7 +329,25 @@
                   <groupId>org.jetbrains.kotlin</groupId>
                   <artifactId>kotlin-stdlib</artifactId>
                   <version>${kotlin.version}</version>
-                  <outputDirectory>${project.build.directory}/otel</outputDirectory>
+                  <outputDirectory>${project.build.directory}/shared/otel</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.google.guava</groupId>
+                  <artifactId>guava</artifactId>
+                  <version>${mapdb-guava.version}</version>
+                  <outputDirectory>${project.build.directory}/shared/grpcjava</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.google.guava</groupId>
+                  <artifactId>failureaccess</artifactId>
+                  <version>${failureaccess.version}</version>
+                  <outputDirectory>${project.build.directory}/shared/grpcjava</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-codec-http2</artifactId>
+                  <version>${netty.version}</version>
+                  <outputDirectory>${project.build.directory}/shared/grpcjava</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -76,7 +76,7 @@
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>failureaccess</artifactId>
-      <version>1.0.3</version>
+      <version>${failureaccess.version}</version>
     </dependency>
     <dependency>
       <groupId>net.jpountz.lz4</groupId>

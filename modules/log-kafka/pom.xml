@@ -13,7 +13,7 @@
 
   <artifactId>quoin-log-kafka</artifactId>
   <name>Quoin: log-kafka</name>
-  <description>Stores the shared log in an Apache Kafka topic. An optional plugin that is not part of the distribution.</description>
+  <description>Stores the shared log in an Apache Kafka topic.</description>
 
   <dependencies>
     <dependency>
@@ -25,6 +25,10 @@
       <artifactId>kafka-clients</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-testkit</artifactId>
       <scope>test</scope>
@@ -34,57 +38,12 @@
       <artifactId>quoin-tests-harness</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-server</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- the plugin as a directory, for plugins/ and for quoin assemble -->
-            <id>libraries</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/plugin/kafka</outputDirectory>
-              <!-- the API, which the distribution provides, and compile-time annotations -->
-              <excludeArtifactIds>quoin-api,jspecify</excludeArtifactIds>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Kafka's client has its own slf4j, so it logs through the JDK's logging to reach the member's log. -->
-            <id>logging</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-jdk14</artifactId>
-                  <version>${slf4j.version}</version>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}/plugin/kafka</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <outputDirectory>${project.build.directory}/plugin/kafka</outputDirectory>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 
   <profiles>
     <profile>

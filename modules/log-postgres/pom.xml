@@ -13,7 +13,7 @@
 
   <artifactId>quoin-log-postgres</artifactId>
   <name>Quoin: log-postgres</name>
-  <description>Stores the shared log in a PostgreSQL table. An optional plugin that is not part of the distribution.</description>
+  <description>Stores the shared log in a PostgreSQL table.</description>
 
   <dependencies>
     <dependency>
@@ -52,36 +52,4 @@
       <scope>provided</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- the plugin as a directory, for plugins/ and for quoin assemble -->
-            <id>libraries</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/plugin/postgres</outputDirectory>
-              <!-- the API, which the distribution provides, and compile-time annotations -->
-              <excludeArtifactIds>quoin-api,jspecify</excludeArtifactIds>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <outputDirectory>${project.build.directory}/plugin/postgres</outputDirectory>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-transport-v2</artifactId>
   <name>Quoin: transport-v2</name>
-  <description>The etcd v2 API on top of v3 keys. An optional plugin, not in the distribution.</description>
+  <description>The etcd v2 API on top of v3 keys.</description>
 
   <dependencies>
     <dependency>
@@ -40,36 +40,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Packages the plugin as a directory, for plugins/ and for quoin assemble. -->
-            <id>libraries</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/plugin/v2</outputDirectory>
-              <!-- Excludes the API, which the distribution provides, and compile-time annotations. -->
-              <excludeArtifactIds>quoin-api,jspecify,error_prone_annotations</excludeArtifactIds>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <outputDirectory>${project.build.directory}/plugin/v2</outputDirectory>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -40,20 +40,6 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>dev.quoin</groupId>
-      <!-- only to be built before: members take it as a folder of plugins -->
-      <artifactId>quoin-log-postgres</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>

@@ -35,30 +35,6 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>dev.quoin</groupId>
-      <!-- Only for build order: an optional plugin. -->
-      <artifactId>quoin-transport-grpcjava</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
-      <!-- Only for build order: an optional plugin. -->
-      <artifactId>quoin-transport-v2</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <!-- A terminal emulator for checking screen output. -->
       <groupId>org.jline</groupId>
       <artifactId>jline</artifactId>

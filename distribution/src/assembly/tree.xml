@@ -27,6 +27,10 @@
         <exclude>dev.quoin:quoin-auth-oidc</exclude>
         <exclude>dev.quoin:quoin-trace-otel</exclude>
         <exclude>dev.quoin:quoin-console</exclude>
+        <exclude>dev.quoin:quoin-log-postgres</exclude>
+        <exclude>dev.quoin:quoin-log-kafka</exclude>
+        <exclude>dev.quoin:quoin-transport-v2</exclude>
+        <exclude>dev.quoin:quoin-transport-grpcjava</exclude>
       </excludes>
     </dependencySet>
     <dependencySet>
@@ -125,6 +129,38 @@
         <include>dev.quoin:quoin-console</include>
       </includes>
     </dependencySet>
+    <dependencySet>
+      <outputDirectory>plugins/postgres</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <useTransitiveFiltering>true</useTransitiveFiltering>
+      <includes>
+        <include>dev.quoin:quoin-log-postgres</include>
+      </includes>
+    </dependencySet>
+    <dependencySet>
+      <outputDirectory>plugins/kafka</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <useTransitiveFiltering>true</useTransitiveFiltering>
+      <includes>
+        <include>dev.quoin:quoin-log-kafka</include>
+      </includes>
+    </dependencySet>
+    <dependencySet>
+      <outputDirectory>plugins/v2</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <useTransitiveFiltering>true</useTransitiveFiltering>
+      <includes>
+        <include>dev.quoin:quoin-transport-v2</include>
+      </includes>
+    </dependencySet>
+    <dependencySet>
+      <outputDirectory>plugins/grpcjava</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <useTransitiveFiltering>true</useTransitiveFiltering>
+      <includes>
+        <include>dev.quoin:quoin-transport-grpcjava</include>
+      </includes>
+    </dependencySet>
   </dependencySets>
 
   <fileSets>
@@ -160,8 +196,8 @@
       <outputDirectory>lib/native</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${project.build.directory}/otel</directory>
-      <outputDirectory>plugins/otel</outputDirectory>
+      <directory>${project.build.directory}/shared</directory>
+      <outputDirectory>plugins</outputDirectory>
     </fileSet>
     <fileSet>
       <directory>src/assembly/conf</directory>

@@ -55,6 +55,13 @@ class ArchiveIT {
                 .contains(".tar.gz: OK", ".cdx.json: OK");
     }
 
+    /** Listing a plugin loads it, which fails if the bundled Java lacks a module that the plugin requires. */
+    @Test
+    void bundledJavaLoadsEveryPlugin() throws Exception {
+        assertThat(plugins(home))
+                .contains("\"name\":\"postgres\"", "\"name\":\"kafka\"", "\"name\":\"grpcjava\"", "\"name\":\"v2\"");
+    }
+
     /** The archive contains the files that build a container image from it. */
     @Test
     void includesDeploymentFiles() throws Exception {

@@ -96,7 +96,7 @@ public final class Assembly {
     private static List<Part> parts(Path dir, PluginCatalog plugins) {
         plugins.complete();
         Map<Path, List<FoundProvider>> parts = new LinkedHashMap<>();
-        for (FoundProvider found : plugins.found()) {
+        for (FoundProvider found : plugins.installed()) {
             if (found.where().startsWith(dir)) {
                 Path part = dir.resolve(dir.relativize(found.where()).getName(0));
                 parts.computeIfAbsent(part, p -> new ArrayList<>()).add(found);

@@ -71,8 +71,10 @@ final class NewTree {
         Map<String, String> defaults = set.defaults(plugins.defaults());
         write("lib/defaults", defaults);
         show(defaults);
-        List<String> ours =
-                set.parts().stream().map(Part::dir).filter(plugins::isShipped).toList();
+        List<String> ours = set.parts().stream()
+                .filter(part -> plugins.isBundled(part.path()))
+                .map(Part::dir)
+                .toList();
         // Keep the original order, because the name of the AOT cache depends on it.
         Files.write(
                 to.resolve("lib/shipped-plugins"),

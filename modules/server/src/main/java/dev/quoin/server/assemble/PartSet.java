@@ -5,6 +5,7 @@ import dev.quoin.server.plugin.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +28,7 @@ record PartSet(List<Part> parts, boolean client) {
     /**
      * Selects parts by name.
      *
-     * @param added parts that are always included
+     * @param added parts that are always included; each replaces the known parts that have one of its names
      * @throws ConfigException if a name is unknown or a required kind of plugin is missing
      */
     static PartSet choose(Collection<String> names, List<Part> known, List<Part> added) {
@@ -44,6 +45,7 @@ record PartSet(List<Part> parts, boolean client) {
             }
             chosen.addAll(named);
         }
+        chosen.removeIf(part -> added.stream().anyMatch(other -> !Collections.disjoint(part.names(), other.names())));
         chosen.addAll(added);
         PartSet set = new PartSet(List.copyOf(chosen), client);
         set.requireServing(known);

@@ -15,6 +15,7 @@ import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.discovery.RegistryDiscovery;
 import dev.quoin.server.discovery.SrvDiscovery;
 import dev.quoin.server.log.Logging;
+import dev.quoin.server.plugin.FoundProvider;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.plugin.PluginDirectories;
 import java.net.InetSocketAddress;
@@ -60,6 +61,12 @@ public final class NodeProcess {
         providers.rejectUnusedFlags(settings);
         Logging.start(values);
         StartLog.write(settings, options);
+        for (FoundProvider copy : plugins.replacements()) {
+            LOG.atWarn()
+                    .addKeyValue("plugin", copy.name())
+                    .addKeyValue("path", copy.where())
+                    .log("a copy replaces the bundled plugin; remove the copy to use the bundled version");
+        }
         options = discovered(options, plugins);
         StopSignal signal = new StopSignal();
         boolean removed;

@@ -9,29 +9,54 @@ import dev.quoin.server.config.UsageException;
 import dev.quoin.server.plugin.PluginCatalog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reads the configuration with the keys of the plugins that are loaded, and with those of all plugins if that does not
- * succeed.
+ * Reads the configuration with the keys of the loaded plugins. An unknown key loads the bundled plugin that it names.
+ * All plugins are loaded only as a last resort before an error is reported.
  */
 public final class StartSettings {
     private static final String OURS = "QUOIN_";
+
+    /** The bundled plugins that implement etcd's flags, which lack the plugin's name as a prefix. */
+    private static final List<String> WITH_ETCD_FLAGS = List.of("tls", "http");
 
     private StartSettings() {}
 
     /** The settings of this start. */
     public static Settings read(List<String> arguments, Map<String, String> variables, PluginCatalog plugins) {
-        try {
-            Settings settings = Settings.read(arguments, variables, NodeKeys.spec(plugins.defaults()), owners(plugins));
-            if (settings.unknownVariables().stream().noneMatch(name -> name.startsWith(OURS))) {
+        while (true) {
+            Settings settings;
+            try {
+                settings = Settings.read(arguments, variables, NodeKeys.spec(plugins.defaults()), owners(plugins));
+            } catch (UsageException | ConfigException e) {
+                if (loadOwner(unknownKey(e), plugins) || plugins.complete()) {
+                    continue;
+                }
+                throw e;
+            }
+            if (settings.unknownVariables().stream()
+                    .noneMatch(name -> name.startsWith(OURS) && loadOwner(flag(name), plugins))) {
                 return settings;
             }
-        } catch (UsageException | ConfigException e) {
-            // A plugin that is not loaded yet may declare the unknown key.
         }
-        plugins.complete();
-        return Settings.read(arguments, variables, NodeKeys.spec(plugins.defaults()), owners(plugins));
+    }
+
+    /** Returns the last word of an error, which is the key if the error is about an unknown one. */
+    private static String unknownKey(RuntimeException error) {
+        String message = String.valueOf(error.getMessage());
+        String word = message.substring(message.lastIndexOf(' ') + 1);
+        return word.startsWith("-") ? word.substring(1) : word;
+    }
+
+    private static String flag(String variable) {
+        return variable.substring(OURS.length()).toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Loads a plugin that may declare the flag. Returns false if none is left to load. */
+    private static boolean loadOwner(String flag, PluginCatalog plugins) {
+        return plugins.loadOwner(flag) || WITH_ETCD_FLAGS.stream().anyMatch(plugins::load);
     }
 
     /** The plugins, and the listener that transports share. */

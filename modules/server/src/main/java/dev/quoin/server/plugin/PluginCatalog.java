@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * All discovered providers. Selected bundled plugins are already in the boot layer. Third-party plugins in
  * {@code plugins/} are always loaded, so that their names and flags are known. Other bundled plugins are loaded on
- * demand, to save startup time.
+ * demand, so that one that is not selected costs no startup time and cannot prevent a start.
+ *
+ * <p>An operator's copy of a bundled plugin, which has the same module name, replaces the bundled one. The copy may
+ * contain additional libraries, such as a login module for Kafka.
  */
 public final class PluginCatalog {
     /** Replaces the jar path in messages about an embedding program's plugins. */
@@ -61,7 +64,7 @@ public final class PluginCatalog {
                 new HashSet<>(lines(home.resolve("lib/shipped-plugins"))),
                 boot);
         catalog.found.addAll(Services.in(ModuleLayer.boot(), home));
-        catalog.load(false);
+        catalog.loadAll(false);
         return catalog;
     }
 
@@ -148,9 +151,11 @@ public final class PluginCatalog {
         return PluginLocation.at(plugin).load();
     }
 
-    /** Returns true if the named directory in {@code plugins/} is a bundled plugin. */
-    public boolean isShipped(String dir) {
-        return shipped.contains(dir);
+    /** Returns true if the path is a bundled plugin's directory or one of its jars. */
+    public boolean isBundled(Path path) {
+        Path own = home.resolve("plugins");
+        return path.startsWith(own)
+                && shipped.contains(own.relativize(path).getName(0).toString());
     }
 
     /** Returns the distribution's directory. */
@@ -163,28 +168,44 @@ public final class PluginCatalog {
         return defaults;
     }
 
-    /** Loads the remaining bundled plugins. */
-    public void complete() {
-        if (!complete) {
-            complete = true;
-            load(true);
+    /** Loads the remaining bundled plugins. Returns false if that was done before. */
+    public boolean complete() {
+        if (complete) {
+            return false;
         }
+        complete = true;
+        loadAll(true);
+        return true;
+    }
+
+    /** Loads the bundled plugin whose name is the flag or its prefix. Returns false if none is left to load. */
+    public boolean loadOwner(String flag) {
+        for (String name : shipped) {
+            if ((flag.equals(name) || flag.startsWith(name + "-")) && load(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the providers that replace a bundled plugin. */
+    public List<FoundProvider> replacements() {
+        return found.stream()
+                .filter(plugin -> folders.hold(plugin.where()) && !isBundled(plugin.where()))
+                .filter(plugin -> shipped.contains(plugin.name()))
+                .toList();
     }
 
     /** Returns true if any third-party plugin is loaded. */
     public boolean hasThirdPartyPlugins() {
-        return folders.plugins().stream().anyMatch(path -> !isOurs(path));
+        return folders.plugins().stream().anyMatch(path -> !isBundled(path));
     }
 
-    private boolean isOurs(Path plugin) {
-        return plugin.startsWith(home.resolve("plugins"))
-                && shipped.contains(plugin.getFileName().toString());
-    }
-
-    private void load(boolean ours) {
+    private void loadAll(boolean bundled) {
         for (Path path : folders.plugins()) {
-            boolean there = isOurs(path) && loaded.contains(path.getFileName().toString());
-            if (isOurs(path) == ours && !there) {
+            boolean there =
+                    isBundled(path) && loaded.contains(path.getFileName().toString());
+            if (isBundled(path) == bundled && !there) {
                 found.addAll(PluginLocation.at(path).load());
             }
         }
@@ -192,11 +213,29 @@ public final class PluginCatalog {
     }
 
     private void requireDistinct() {
-        for (int i = 0; i < found.size(); i++) {
+        List<FoundProvider> active = active();
+        for (int i = 0; i < active.size(); i++) {
             for (int j = 0; j < i; j++) {
-                requireDistinct(found.get(j), found.get(i));
+                requireDistinct(active.get(j), active.get(i));
             }
         }
+    }
+
+    /** Returns the providers in the order of discovery, without bundled ones that a copy replaces. */
+    private List<FoundProvider> active() {
+        Set<String> external = new HashSet<>();
+        for (FoundProvider plugin : found) {
+            if (plugin.inModule() && !isBundled(plugin.where())) {
+                external.add(plugin.module());
+            }
+        }
+        List<FoundProvider> active = new ArrayList<>();
+        for (FoundProvider plugin : found) {
+            if (!isBundled(plugin.where()) || !external.contains(plugin.module())) {
+                active.add(plugin);
+            }
+        }
+        return active;
     }
 
     private static void requireDistinct(FoundProvider one, FoundProvider other) {
@@ -213,6 +252,11 @@ public final class PluginCatalog {
 
     /** Returns the providers, sorted by kind and name. */
     public List<FoundProvider> found() {
+        return active().stream().sorted(PluginCatalog::compare).toList();
+    }
+
+    /** Like {@link #found}, but includes bundled providers that a copy replaces. */
+    public List<FoundProvider> installed() {
         return found.stream().sorted(PluginCatalog::compare).toList();
     }
 
@@ -234,7 +278,7 @@ public final class PluginCatalog {
      */
     public <P extends Provider> P choose(Kind kind, Class<P> type, String name) {
         Optional<FoundProvider> known = find(kind, name);
-        if (known.isEmpty() && loadAlone(name)) {
+        if (known.isEmpty() && load(name)) {
             known = find(kind, name);
         }
         if (known.isEmpty()) {
@@ -244,8 +288,8 @@ public final class PluginCatalog {
         return known.map(f -> type.cast(f.provider())).orElseThrow(() -> unknown(kind, name));
     }
 
-    /** Loads only the bundled plugin directory with this name, which usually suffices. Loading all plugins is slow. */
-    private boolean loadAlone(String name) {
+    /** Loads the bundled plugin with this name. Returns false if there is none or it is already loaded. */
+    public boolean load(String name) {
         Path dir = home.resolve("plugins").resolve(name);
         if (complete || !shipped.contains(name) || loaded.contains(name) || !Files.isDirectory(dir)) {
             return false;
@@ -257,7 +301,7 @@ public final class PluginCatalog {
     }
 
     private Optional<FoundProvider> find(Kind kind, String name) {
-        return found.stream()
+        return active().stream()
                 .filter(f -> f.kind() == kind && f.name().equals(name))
                 .findFirst();
     }

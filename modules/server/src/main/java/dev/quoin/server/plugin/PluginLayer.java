@@ -37,6 +37,8 @@ final class PluginLayer {
                 modules.keySet()
                         .forEach(other -> layer.addReads(
                                 module, layer.layer().findModule(other).orElseThrow()));
+                // A bundled plugin's libraries use those in lib/, such as Netty and SLF4J, which its directory omits.
+                ModuleLayer.boot().modules().forEach(other -> layer.addReads(module, other));
             }
         }
         return Services.in(layer.layer(), plugin.path());

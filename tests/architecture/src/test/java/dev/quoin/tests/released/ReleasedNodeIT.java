@@ -14,6 +14,7 @@ import dev.quoin.protocol.rpc.SnapshotRequest;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
@@ -53,8 +54,8 @@ class ReleasedNodeIT {
     private static Node node;
 
     @BeforeAll
-    static void start() throws IOException {
-        node = NodeSpec.of(WithV2.in(directory.resolve("quoin")), directory.resolve("data"))
+    static void start() {
+        node = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"))
                 .flag("--transport", "grpc,http,v2")
                 .flag("--metrics", "extensive")
                 .flag("--metrics-key-prefixes", "5")

@@ -9,7 +9,6 @@ import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -24,29 +23,23 @@ class AssembledIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Pattern PART = Pattern.compile("\"kind\":\"([a-z-]+)\",\"name\":\"([a-z]+)\"");
 
-    /** An optional plugin that is not part of the distribution. */
-    private static final Path GRPC_JAVA = Path.of("../../modules/transport-grpcjava/target/plugin/grpcjava");
-
     @TempDir
     Path folder;
 
-    private record Assembled(String name, List<String> parts, List<Path> added, List<String> listed) {}
+    private record Assembled(String name, List<String> parts, List<String> listed) {}
 
     private static final List<Assembled> ALL = List.of(
             new Assembled(
                     "rocksdb-grpcjava",
-                    List.of("backend-rocksdb", "consensus-raft"),
-                    List.of(GRPC_JAVA),
+                    List.of("backend-rocksdb", "consensus-raft", "transport-grpcjava"),
                     List.of("backend rocksdb", "consensus raft", "transport grpcjava")),
             new Assembled(
                     "lmdb-grpc",
                     List.of("backend-lmdb", "consensus-raft", "transport-grpc"),
-                    List.of(),
                     List.of("backend lmdb", "consensus raft", "peer-transport grpc", "transport grpc")),
             new Assembled(
                     "mapdb-grpc-http-tls",
                     List.of("backend-mapdb", "consensus-raft", "transport-grpc", "transport-http", "auth-tls"),
-                    List.of(),
                     List.of(
                             "auth tls",
                             "backend mapdb",
@@ -70,15 +63,12 @@ class AssembledIT {
 
     private ServerProgram assemble(Assembled set) {
         Path home = folder.resolve("a set of parts").resolve(set.name());
-        List<String> words = new ArrayList<>(List.of(
+        List<String> words = List.of(
                 ServerProgram.underTest().executable().toString(),
                 "assemble",
                 "--without-cache",
                 "--with=" + String.join(",", set.parts()),
-                "--output=" + home));
-        set.added()
-                .forEach(plugin ->
-                        words.add("--plugin=" + plugin.toAbsolutePath().normalize()));
+                "--output=" + home);
         System.out.println(set.name() + "\n"
                 + new Command(words).run("", TIMEOUT).expectSuccess().text());
         return new ServerProgram(ServerProgram.Kind.QUOIN, home.resolve("bin/quoin"));

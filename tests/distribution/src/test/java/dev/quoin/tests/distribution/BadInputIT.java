@@ -79,7 +79,7 @@ class BadInputIT {
         fails(FAILED, "unknown consensus \"nosuch\" for --consensus: found raft, shared-log", "--consensus=nosuch");
         fails(
                 FAILED,
-                "unknown transport \"nosuch\" for --transport: found console, grpc, http",
+                "unknown transport \"nosuch\" for --transport: found console, grpc, grpcjava, http, v2",
                 "--transport=grpc,nosuch");
         fails(FAILED, "unknown auth \"nosuch\" for --auth: found none, oidc, tls", "--auth=nosuch");
         fails(

@@ -68,7 +68,7 @@ class QuestionsIT {
         assertThat(stone.messages()).hasSize(1);
         assertThat(stone.messages().getFirst())
                 .startsWith("quoin: unknown plugin \"stone\": found ")
-                .contains("grpc, http, lmdb");
+                .contains("grpc, grpcjava, http, kafka, lmdb");
         assertThat(Outcome.of(tree.command("plugins", "--yaml")).messages())
                 .containsExactly("quoin: quoin plugins takes one name and --json, not \"--yaml\"");
     }

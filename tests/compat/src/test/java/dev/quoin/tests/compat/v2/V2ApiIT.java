@@ -11,7 +11,6 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.ServerProgram;
-import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,12 +106,10 @@ class V2ApiIT {
     Path folder;
 
     private final List<Node> nodes = new ArrayList<>();
-    private ServerProgram program;
 
     @BeforeEach
-    void dropIn() throws IOException {
-        assumeTrue(ServerProgram.underTest().isQuoin(), "only Quoin takes the plugin");
-        program = WithPlugin.in(folder.resolve("tree"));
+    void requireQuoin() {
+        assumeTrue(ServerProgram.underTest().isQuoin(), "only Quoin has the v2 plugin");
     }
 
     @AfterEach
@@ -165,7 +162,8 @@ class V2ApiIT {
     }
 
     private NodeSpec spec(Ports ports, String name) {
-        return NodeSpec.on(ports, program, folder.resolve(name)).flag("--transport", "grpc,http,v2");
+        return NodeSpec.on(ports, ServerProgram.underTest(), folder.resolve(name))
+                .flag("--transport", "grpc,http,v2");
     }
 
     private static List<String> names(JsonObject members) {
