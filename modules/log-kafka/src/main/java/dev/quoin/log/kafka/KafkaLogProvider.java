@@ -13,17 +13,9 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.log.kafka.client.Brokers;
 import dev.quoin.log.kafka.client.Topic;
 import java.nio.file.Path;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /** Stores the shared log in an Apache Kafka topic. */
 public final class KafkaLogProvider implements SharedLogProvider {
-    /**
-     * Kafka's clients log all their settings at startup. This reference keeps the logger and its level from being
-     * garbage collected.
-     */
-    private static final Logger CLIENTS = Logger.getLogger("org.apache.kafka");
-
     /** For the service loader. */
     public KafkaLogProvider() {}
 
@@ -73,7 +65,6 @@ public final class KafkaLogProvider implements SharedLogProvider {
 
     @Override
     public SharedLog open(ConfigValues config, SharedLogContext context) {
-        CLIENTS.setLevel(Level.WARNING);
         boolean oneCopy = config.flag("one-copy");
         int replicas = (int) config.number("replicas");
         if (replicas < 2 && !oneCopy) {

@@ -6,12 +6,14 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.log.kafka.client.Brokers;
 import dev.quoin.log.kafka.client.Topic;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** The highest position that this client has read or seen acknowledged. Thread-safe. */
 final class KnownEnd {
     private final Brokers brokers;
     private final Topic topic;
     private final AtomicLong position = new AtomicLong();
+    private volatile @Nullable String loss;
 
     KnownEnd(Brokers brokers, Topic topic) {
         this.brokers = brokers;
@@ -22,7 +24,21 @@ final class KnownEnd {
         position.accumulateAndGet(known, Math::max);
     }
 
-    /** Wraps a completion so that the acknowledged position is recorded first. */
+    /** Makes the next append check the topic first. Called after any failure, which may come with lost records. */
+    void forget() {
+        position.set(0);
+        topic.reexamine();
+    }
+
+    /**
+     * Refuses all further appends, because one has reused the position of a lost record. The end of the topic can no
+     * longer reveal the loss.
+     */
+    void refuseAppends(String why) {
+        loss = why;
+    }
+
+    /** Wraps a completion so that the outcome of the append is recorded first. */
     Completion<Long> learning(Completion<Long> done) {
         return new Completion<>() {
             @Override
@@ -33,6 +49,7 @@ final class KnownEnd {
 
             @Override
             public void failed(ClusterException cause) {
+                forget();
                 done.failed(cause);
             }
         };
@@ -40,6 +57,10 @@ final class KnownEnd {
 
     /** Checks that the topic has reached a position. Queries Kafka only if it is beyond the known end. */
     void require(long known) {
+        String why = loss;
+        if (why != null) {
+            throw brokers.failure(Reason.CORRUPT, why);
+        }
         if (known > position.get()) {
             long end = topic.end();
             if (end < known) {

@@ -1,6 +1,7 @@
 package dev.quoin.log.kafka;
 
 import dev.quoin.api.log.LogBatch;
+import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.log.kafka.client.Brokers;
 import dev.quoin.log.kafka.client.Topic;
@@ -41,6 +42,15 @@ final class LogReader implements AutoCloseable {
     }
 
     LogBatch read(long after, int maxBytes) {
+        try {
+            return fetch(after, maxBytes);
+        } catch (ClusterException e) {
+            knownEnd.forget();
+            throw e;
+        }
+    }
+
+    private LogBatch fetch(long after, int maxBytes) {
         topic.require();
         KafkaConsumer<byte[], byte[]> ready = consumer();
         try {

@@ -8,6 +8,7 @@ import dev.quoin.log.kafka.client.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -55,7 +56,14 @@ final class Writer implements AutoCloseable {
             appends.forEach(append -> append.done.failed(e));
             return;
         }
-        appends.forEach(append -> send(ready, append));
+        boolean sending = true;
+        for (Append append : appends) {
+            if (sending) {
+                sending = send(ready, append);
+            } else {
+                append.done.failed(brokers.failure(Reason.IO, "not sent, because an earlier append failed"));
+            }
+        }
     }
 
     private KafkaProducer<byte[], byte[]> producer() {
@@ -71,17 +79,21 @@ final class Writer implements AutoCloseable {
         return made;
     }
 
-    private void send(KafkaProducer<byte[], byte[]> ready, Append append) {
-        Receipt receipt = new Receipt(brokers, append.records.size(), append.known, knownEnd.learning(append.done));
-        for (byte[] record : append.records) {
+    /** Stops at the first failure and returns false, because each further record could block for another timeout. */
+    private boolean send(KafkaProducer<byte[], byte[]> ready, Append append) {
+        Receipt receipt = new Receipt(brokers, knownEnd, append.known, append.done);
+        for (int i = 0; i < append.records.size() && !receipt.hasFailed(); i++) {
+            Callback callback = receipt.expect();
             try {
-                ready.send(new ProducerRecord<>(topic.partition().topic(), 0, null, record), receipt);
+                ready.send(new ProducerRecord<>(topic.partition().topic(), 0, null, append.records.get(i)), callback);
             } catch (KafkaException | IllegalStateException e) {
                 // Some failures leave the producer unusable.
-                receipt.onCompletion(null, e);
+                callback.onCompletion(null, e);
                 discard();
             }
         }
+        receipt.allSent();
+        return !receipt.hasFailed();
     }
 
     private void discard() {

@@ -1,37 +1,17 @@
 package dev.quoin.log.kafka;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.quoin.api.log.SharedLogProvider;
 import dev.quoin.testkit.log.SharedLogConformance;
 import dev.quoin.tests.harness.Ports;
-import dev.quoin.tests.harness.kafka.KafkaPrograms;
-import dev.quoin.tests.harness.kafka.KafkaServer;
-import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the conformance kit against a real Kafka broker, located by {@link KafkaPrograms}. */
+/** Runs the conformance kit against a real Kafka broker. */
 @Tag("full")
+@ExtendWith(SharedBroker.class)
 class KafkaConformanceTest extends SharedLogConformance {
-    private static KafkaServer server;
     private static int number;
-
-    @BeforeAll
-    static void start(@TempDir Path folder) {
-        assumeTrue(KafkaPrograms.find().isPresent(), KafkaPrograms.missing());
-        server = new KafkaServer(KafkaPrograms.find().orElseThrow(), folder);
-    }
-
-    @AfterAll
-    static void stop() {
-        if (server != null) {
-            server.close();
-        }
-    }
 
     @Override
     protected SharedLogProvider provider() {
@@ -40,7 +20,7 @@ class KafkaConformanceTest extends SharedLogConformance {
 
     @Override
     protected Map<String, String> newLog() {
-        return config(server.endpoint(), "60s");
+        return config(SharedBroker.endpoint(), "60s");
     }
 
     @Override

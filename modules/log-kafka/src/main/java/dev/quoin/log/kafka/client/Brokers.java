@@ -36,6 +36,10 @@ public record Brokers(List<String> servers, String client, Duration timeout, Map
      */
     public static Brokers of(List<String> servers, String client, Duration timeout, Optional<Path> file) {
         for (String server : servers) {
+            if (server.contains("@")) {
+                throw new ConfigException("--kafka-servers contains credentials, which other users can see:"
+                        + " use --kafka-properties instead");
+            }
             if (!server.matches(".+:\\d{1,5}")) {
                 throw new ConfigException("--kafka-servers: not of the form host:port: " + server);
             }

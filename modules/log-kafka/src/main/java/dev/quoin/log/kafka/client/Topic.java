@@ -2,28 +2,37 @@ package dev.quoin.log.kafka.client;
 
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The log's topic, which is created if it is missing and validated before use. Thread-safe. */
 public final class Topic implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Topic.class);
+
     private final Brokers brokers;
     private final TopicPartition partition;
     private final short replicas;
     private final TopicSettings settings;
     private final AdminLink admin;
-    private boolean examined;
+    private final AtomicBoolean examined = new AtomicBoolean();
+    /** The topic's ID since this client first saw it. Guarded by this. */
+    private @Nullable Uuid id;
 
     /**
      * Creates a handle without contacting Kafka.
@@ -44,56 +53,81 @@ public final class Topic implements AutoCloseable {
     }
 
     /**
-     * Ensures that the topic exists and has safe settings. After the first success it does not contact Kafka.
+     * Ensures that the topic exists and has safe settings. After a success it does not contact Kafka until
+     * {@link #reexamine} is called.
      *
-     * @throws ClusterException {@code IO} if Kafka is unreachable, or {@code UNSUPPORTED} naming the unsafe settings
+     * @throws ClusterException {@code IO} if Kafka is unreachable, {@code UNSUPPORTED} naming the unsafe settings, or
+     *     {@code CORRUPT} if the topic was deleted
      */
     public synchronized void require() {
-        if (examined) {
+        if (examined.getAndSet(true)) {
             return;
         }
-        if (!exists()) {
-            create();
-        } else {
-            examine();
+        try {
+            TopicDescription description = describe();
+            if (description != null) {
+                examine(description);
+            } else if (id == null) {
+                create();
+            } else {
+                throw deleted();
+            }
+        } catch (RuntimeException e) {
+            reexamine();
+            throw e;
         }
-        examined = true;
     }
 
-    private boolean exists() {
-        Collection<TopicDescription> found;
+    /** Makes the next {@link #require} examine the topic again. Does not block. */
+    public void reexamine() {
+        examined.set(false);
+    }
+
+    /** Returns null if the topic does not exist. */
+    private @Nullable TopicDescription describe() {
         try {
-            found = admin.call(client ->
+            return admin.call(client ->
                             client.describeTopics(List.of(partition.topic())).allTopicNames())
-                    .values();
+                    .get(partition.topic());
         } catch (ClusterException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException) {
-                return false;
+                return null;
             }
             throw e;
         }
-        for (TopicDescription description : found) {
-            if (description.partitions().size() != 1) {
-                throw unfit("it has " + description.partitions().size() + " partitions, and must have one");
-            }
-        }
-        return true;
     }
 
     private void create() {
-        NewTopic made = new NewTopic(partition.topic(), 1, replicas).configs(settings.forNew());
+        NewTopic made = new NewTopic(partition.topic(), 1, replicas).configs(settings.forNew(!tracksEligibleLeaders()));
         try {
-            admin.call(client -> client.createTopics(List.of(made)).all());
+            id = admin.call(client -> client.createTopics(List.of(made)).topicId(partition.topic()));
         } catch (ClusterException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw e;
             }
             // Another member created the topic first.
-            examine();
+            TopicDescription description = describe();
+            if (description == null) {
+                throw brokers.failure(Reason.IO, "topic " + partition.topic() + " is still being created");
+            }
+            examine(description);
         }
     }
 
-    private void examine() {
+    private void examine(TopicDescription description) {
+        // By default, a broker recreates a deleted topic as soon as a producer asks for it.
+        if (id != null && !id.equals(description.topicId())) {
+            throw deleted();
+        }
+        if (description.partitions().size() != 1) {
+            throw unfit("it has " + description.partitions().size() + " partitions, and must have one");
+        }
+        // A broker lowers min.insync.replicas to the number of replicas, so the setting alone guarantees nothing.
+        int actualReplicas = description.partitions().getFirst().replicas().size();
+        if (actualReplicas < settings.copies()) {
+            throw unfit("its replication factor is " + actualReplicas + ", and must be at least " + settings.copies()
+                    + ": add replicas, or set --kafka-one-copy to accept a single copy");
+        }
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, partition.topic());
         Map<String, String> actual = new HashMap<>();
         admin.call(client -> client.describeConfigs(List.of(topic)).all())
@@ -103,6 +137,29 @@ public final class Topic implements AutoCloseable {
         if (!missing.isEmpty()) {
             throw unfit("it may lose or refuse records: set " + missing);
         }
+        if (id == null && !TopicSettings.flushesEachRecord(actual) && !tracksEligibleLeaders()) {
+            LOG.atWarn()
+                    .addKeyValue("topic", partition.topic())
+                    .log("a power failure of one Kafka broker can lose acknowledged writes;"
+                            + " enable eligible leader replicas, or set flush.messages=1 on the topic");
+        }
+        id = description.topicId();
+    }
+
+    /**
+     * Returns true if eligible leader replicas (KIP-966) are enabled. Without them, the last in-sync replica becomes
+     * the leader again after a power failure, and the others truncate the records that it had not flushed.
+     */
+    private boolean tracksEligibleLeaders() {
+        FinalizedVersionRange version = admin.call(
+                        client -> client.describeFeatures().featureMetadata())
+                .finalizedFeatures()
+                .get("eligible.leader.replicas.version");
+        return version != null && version.maxVersionLevel() > 0;
+    }
+
+    private ClusterException deleted() {
+        return brokers.failure(Reason.CORRUPT, "topic " + partition.topic() + " was deleted: it lost records");
     }
 
     private ClusterException unfit(String why) {

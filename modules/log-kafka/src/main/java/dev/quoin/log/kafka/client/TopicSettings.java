@@ -23,9 +23,16 @@ record TopicSettings(int copies) {
             "retention.bytes", "-1",
             "unclean.leader.election.enable", "false");
 
-    /** Returns the settings for a new topic. */
-    Map<String, String> forNew() {
+    /**
+     * Returns the settings for a new topic.
+     *
+     * @param flush whether brokers must write each record to disk before they acknowledge it
+     */
+    Map<String, String> forNew(boolean flush) {
         Map<String, String> all = new LinkedHashMap<>(EXACT);
+        if (flush) {
+            all.put("flush.messages", "1");
+        }
         all.put("min.insync.replicas", String.valueOf(copies));
         all.put("max.message.bytes", String.valueOf(MESSAGE_BYTES));
         all.put("segment.bytes", String.valueOf(SEGMENT_BYTES));
@@ -52,6 +59,10 @@ record TopicSettings(int copies) {
             missing.add("compression.type=producer");
         }
         return missing.toString();
+    }
+
+    static boolean flushesEachRecord(Map<String, String> actual) {
+        return number(actual, "flush.messages") == 1;
     }
 
     private static long number(Map<String, String> actual, String name) {

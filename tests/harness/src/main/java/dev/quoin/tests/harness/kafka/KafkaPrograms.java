@@ -30,6 +30,6 @@ public record KafkaPrograms(String classPath) {
 
     /** Returns the reason to give when a test is skipped because Kafka is missing. */
     public static String missing() {
-        return "no server of Kafka to test with: add -Pfull, or name the folder of its jars by -D" + PROPERTY;
+        return "no Kafka broker was found: add -Pfull, or set -D" + PROPERTY + " to the directory of its jars";
     }
 }

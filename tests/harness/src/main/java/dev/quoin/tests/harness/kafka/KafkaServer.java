@@ -42,6 +42,8 @@ public final class KafkaServer implements AutoCloseable {
                     controller.listener.names=CONTROLLER
                     controller.quorum.bootstrap.servers=127.0.0.1:%2$d
                     log.dirs=%3$s
+                    auto.create.topics.enable=false
+                    log.cleaner.dedupe.buffer.size=4194304
                     offsets.topic.replication.factor=1
                     """.formatted(
                             endpoint(), ports.peer(), directory.resolve("data")));
