@@ -5,6 +5,7 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.log.postgres.connection.Database;
 import dev.quoin.log.postgres.connection.Link;
 import dev.quoin.log.postgres.connection.SqlStates;
+import dev.quoin.log.postgres.connection.WriteTimeout;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -39,6 +40,9 @@ final class Appender {
 
     /** The number of results to skip before that of the insert. */
     private static final int RESULTS_BEFORE = 2;
+
+    /** The protocol's overhead for each record. */
+    private static final int LENGTH_BYTES = 4;
 
     private final Database database;
     private final Link link;
@@ -102,15 +106,16 @@ final class Appender {
         try (PreparedStatement statement = connection.prepareStatement(announce)) {
             statement.setString(1, tuning.announce() ? durable.payload() : Announcement.UNCONFIRMED);
             statement.execute();
+            link.markIdle();
         } catch (SQLException e) {
             // Readers find the records after the next append or when their wait times out.
-            link.drop();
+            link.dropAfter(e);
         }
     }
 
     private Connection connection() {
         try {
-            return link.connection();
+            return link.testedConnection();
         } catch (SQLException e) {
             throw link.failure(Reason.IO, e);
         }
@@ -124,7 +129,9 @@ final class Appender {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setArray(1, connection.createArrayOf("bytea", records));
             statement.setLong(2, known);
-            statement.execute();
+            // Allow one timeout for sending and one for the response.
+            long bytes = group.stream().mapToLong(Append::bytes).sum() + (long) LENGTH_BYTES * records.length;
+            WriteTimeout.execute(statement, bytes, database.timeout().multipliedBy(2));
             return tail(statement, known);
         } catch (SQLException e) {
             throw link.failure(SqlStates.isUnsure(e) ? Reason.TIMEOUT : Reason.IO, e);

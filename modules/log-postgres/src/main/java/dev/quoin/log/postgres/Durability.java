@@ -18,9 +18,19 @@ final class Durability {
      */
     private static final String CONFIRM = """
             BEGIN;
-            SELECT %1$s, set_config('synchronous_commit', 'on', true), pg_logical_emit_message(true, 'quoin', '');
+            SELECT %1$s, set_config('synchronous_commit', 'on', true),
+              set_config('quoin.lsn', pg_logical_emit_message(true, 'quoin', '')::text, false);
             COMMIT;
-            SELECT %1$s""";
+            SELECT %1$s, %2$s""";
+
+    /**
+     * Checks that a standby has flushed the message. After a standby is named, commits start to wait only once the
+     * checkpointer has seen the setting. Without the role {@code pg_read_all_stats} the columns are null, and this
+     * checks only that a standby is connected. The view {@code pg_stat_replication} would also scan all sessions.
+     */
+    private static final String REPLICATED = """
+            EXISTS (SELECT FROM pg_stat_get_wal_senders()
+              WHERE state IS NULL OR sync_priority > 0 AND flush_lsn >= current_setting('quoin.lsn')::pg_lsn)""";
 
     private final Database database;
     private final boolean oneCopy;
@@ -36,8 +46,10 @@ final class Durability {
         this.database = database;
         this.oneCopy = oneCopy;
         String synced = "current_setting('fsync') = 'on'";
-        condition = oneCopy ? synced : "(" + synced + " AND current_setting('synchronous_standby_names') <> '')";
-        confirm = CONFIRM.formatted(condition);
+        String replicating =
+                "current_setting('max_wal_senders') <> '0' AND current_setting('synchronous_standby_names') <> ''";
+        condition = oneCopy ? synced : "(" + synced + " AND " + replicating + ")";
+        confirm = CONFIRM.formatted(condition, oneCopy ? "true" : REPLICATED);
     }
 
     /**
@@ -55,7 +67,8 @@ final class Durability {
     private ClusterException unfit(Reason reason) {
         String why = oneCopy
                 ? "fsync is off"
-                : "fsync is off or synchronous_standby_names is empty; set --postgres-one-copy to accept a single copy";
+                : "fsync is off, max_wal_senders is 0, or synchronous_standby_names is empty;"
+                        + " set --postgres-one-copy to accept a single copy";
         return database.failure(reason, "it may lose committed records: " + why);
     }
 
@@ -86,14 +99,21 @@ final class Durability {
             boolean before = holds(statement);
             statement.getMoreResults();
             statement.getMoreResults();
-            if (!before || !holds(statement)) {
-                throw unfit(unsure);
+            boolean replicated;
+            try (ResultSet after = statement.getResultSet()) {
+                if (!before || !after.next() || !after.getBoolean(1)) {
+                    throw unfit(unsure);
+                }
+                replicated = after.getBoolean(2);
             }
             // A commit whose wait is cancelled succeeds, with a warning.
             for (SQLWarning said = statement.getWarnings(); said != null; said = said.getNextWarning()) {
                 if (SqlStates.isCancelledWait(said)) {
                     throw database.failure(unsure, "it did not wait for a standby: " + said.getMessage());
                 }
+            }
+            if (!replicated) {
+                throw database.failure(unsure, "it did not wait for a standby: none has confirmed the commit");
             }
         }
     }

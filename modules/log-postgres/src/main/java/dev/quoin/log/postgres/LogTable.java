@@ -6,6 +6,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -18,6 +19,14 @@ record LogTable(String name) {
     private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_]{0,62}");
 
     private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('%s', 0))";
+
+    /** The catalog shows a 64-bit advisory lock key as two halves. */
+    private static final String TERMINATE_STALLED = """
+            SELECT pg_terminate_backend(pid) FROM pg_locks JOIN pg_stat_activity USING (pid)
+            WHERE locktype = 'advisory' AND granted AND objsubid = 1
+              AND (classid::bigint << 32) | objid::bigint = hashtextextended('%s', 0)
+              AND datname = current_database() AND usename = current_user
+              AND wait_event_type = 'Client' AND xact_start < now() - interval '%d seconds'""";
 
     /**
      * Records are not compressed, because they may be encrypted and each member reads them only once. Records up to one
@@ -49,6 +58,19 @@ record LogTable(String name) {
     /** Returns the statement that takes the log's advisory lock until the transaction ends. */
     String lock() {
         return LOCK.formatted(name);
+    }
+
+    /**
+     * Terminates a session that holds the log's lock while the server waits for its client. A member that is frozen in
+     * the middle of an append would otherwise block all others, because its kernel still answers keepalives. This is
+     * safe at any time: the session's transaction is rolled back, and its append was not acknowledged.
+     *
+     * @param seconds the minimum age of the session's transaction
+     */
+    void terminateStalledLockHolder(Connection connection, long seconds) throws SQLException {
+        try (Statement terminate = connection.createStatement()) {
+            terminate.execute(String.format(Locale.ROOT, TERMINATE_STALLED, name, seconds));
+        }
     }
 
     /** Creates the table if it does not exist. An existing table is left unchanged, even if it was emptied. */

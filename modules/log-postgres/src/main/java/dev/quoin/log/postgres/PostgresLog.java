@@ -34,8 +34,12 @@ final class PostgresLog implements SharedLog {
         this.database = database;
         this.table = table;
         this.durability = new Durability(database, oneCopy);
-        String client = "quoin %x/%x "
-                .formatted(context.identity().clusterId(), context.identity().memberId());
+        // Clusters can have equal IDs, so the name also identifies the table. URL parameters may select its schema.
+        String client = "quoin %x/%x/%x "
+                .formatted(
+                        context.identity().clusterId(),
+                        context.identity().memberId(),
+                        (table.name() + database.url().parameters()).hashCode());
         writing = new Link(database, client + "appends", this::prepare);
         reading = new Link(database, client + "reads", connection -> {
             prepare(connection);
@@ -51,6 +55,8 @@ final class PostgresLog implements SharedLog {
 
     private void prepare(Connection connection) throws SQLException {
         durability.require(connection);
+        // A lock timeout drops the connection, so this runs before the append is retried.
+        table.terminateStalledLockHolder(connection, database.lockTimeoutSeconds());
         table.create(connection);
     }
 

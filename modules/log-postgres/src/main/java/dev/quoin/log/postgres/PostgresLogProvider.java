@@ -11,6 +11,7 @@ import dev.quoin.api.log.SharedLogProvider;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.log.postgres.connection.Database;
+import dev.quoin.log.postgres.connection.DatabaseUrl;
 import dev.quoin.log.postgres.connection.SqlStates;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -38,9 +39,10 @@ public final class PostgresLogProvider implements SharedLogProvider {
                         "url",
                         ConfigType.TEXT,
                         "jdbc:postgresql://localhost/quoin",
-                        "JDBC URL with all hosts that may be the primary, such as jdbc:postgresql://db1,db2/quoin.")
+                        "URL with all hosts that may be the primary, such as postgresql://user@db1,db2/quoin.")
                 .key("user", ConfigType.TEXT, null, "The user to log in as.")
                 .key("password-file", ConfigType.TEXT, null, "The file that holds the user's password.")
+                .key("ssl-password-file", ConfigType.TEXT, null, "The file that holds the password of the TLS key.")
                 .key("table", ConfigType.TEXT, "quoin_log", "The log's table, which is created if it does not exist.")
                 .key(
                         "one-copy",
@@ -59,10 +61,11 @@ public final class PostgresLogProvider implements SharedLogProvider {
 
     @Override
     public SharedLog open(ConfigValues config, SharedLogContext context) {
-        Database database = Database.of(
-                config.text("url"),
+        Database database = new Database(
+                DatabaseUrl.parse(config.text("url")),
                 config.optionalText("user"),
                 config.optionalText("password-file").map(Path::of),
+                config.optionalText("ssl-password-file").map(Path::of),
                 config.duration("timeout"));
         LogTable table = new LogTable(config.text("table"));
         PostgresLog log = new PostgresLog(database, table, config.flag("one-copy"), context);

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +150,44 @@ class DurabilityTest {
             nameStandbys(primary, sql, "standby");
             assertThat(result(client.append(1, "b"))).isEqualTo(2);
             assertThat(standby.endpoint()).isNotEqualTo(primary.endpoint());
+        }
+    }
+
+    /** Only the checkpointer tells commits to wait, so they do not wait while it is busy. */
+    @Test
+    void doesNotAcknowledgeAppendBeforeCommitsWaitForNewStandby() {
+        try (PostgresServer primary = primary(Map.of());
+                Sql sql = new Sql(primary)) {
+            sql.run("CREATE USER plain PASSWORD 'p''ass word'; GRANT CREATE ON SCHEMA public TO plain");
+            String checkpointer = sql.value("SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'");
+            new Command(List.of("kill", "-STOP", checkpointer))
+                    .run("", Duration.ofSeconds(60))
+                    .expectSuccess();
+            nameStandbys(primary, sql, "standby");
+            for (String user : List.of("plain", PostgresServer.USER)) {
+                Map<String, String> config = twoCopies(primary, "10m");
+                config.put("user", user);
+                try (Client client = new Client(1, config)) {
+                    assertThat(failure(client.append(0, "a")))
+                            .hasMessageContaining("did not wait for a standby")
+                            .returns(Reason.TIMEOUT, failure -> failure.reason());
+                }
+            }
+        }
+    }
+
+    /** Such a user cannot see the positions of standbys. */
+    @Test
+    void acknowledgesAppendOfUserWithoutMonitoringRole() {
+        try (PostgresServer primary = primary(SYNCHRONOUS);
+                PostgresServer standby = primary.standby("standby");
+                Sql sql = new Sql(primary)) {
+            sql.run("CREATE USER plain PASSWORD 'p''ass word'; GRANT CREATE ON SCHEMA public TO plain");
+            Map<String, String> config = twoCopies(primary, "10m");
+            config.put("user", "plain");
+            try (Client client = new Client(1, config)) {
+                assertThat(result(client.append(0, "a"))).isEqualTo(1);
+            }
         }
     }
 

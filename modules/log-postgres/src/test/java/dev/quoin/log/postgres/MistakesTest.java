@@ -8,18 +8,26 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the error messages for operator mistakes. */
 @Tag("full")
@@ -73,6 +81,60 @@ class MistakesTest {
         assertRefused(
                 with("url", "jdbc:postgresql://localhost/quoin?user=me&password=secret"), "--postgres-password-file");
         assertRefused(with("url", "postgres://me:secret@localhost/quoin"), "--postgres-url");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jdbc:postgresql://me:secret@127.0.0.1:%d/postgres",
+                "jdbc:postgresql://127.0.0.1:%d?password=secret",
+                "jdbc:postgresql://127.0.0.1:%d/postgres?sslpassword=secret",
+                "postgresql://me:secret/more@127.0.0.1:%d/postgres",
+                "postgresql://me:secret?more@127.0.0.1:%d/postgres",
+                "postgresql://127.0.0.1:%d/postgres?PASSWORD=secret"
+            })
+    void neverLogsPasswordInUrl(String url) {
+        ByteArrayOutputStream logged = new ByteArrayOutputStream();
+        StreamHandler handler = new StreamHandler(logged, new SimpleFormatter());
+        Logger driver = Logger.getLogger("org.postgresql");
+        driver.addHandler(handler);
+        try {
+            assertRefused(with("url", url.replace("%d", server.endpoint().split(":")[1])), "--postgres-url");
+        } finally {
+            driver.removeHandler(handler);
+            handler.close();
+        }
+        assertThat(logged.toString(StandardCharsets.UTF_8)).doesNotContain("secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "postgresql://quoin@%s/postgres",
+                "postgres://quoin@%s/postgres?sslmode=disable&channel_binding=disable&target_session_attrs=primary"
+            })
+    void acceptsLibpqUrl(String url) {
+        Map<String, String> config = with("url", url.replace("%s", server.endpoint()));
+        config.remove("user");
+        try (Client client = new Client(1, config)) {
+            assertThat(result(client.append(0, "a"))).isPositive();
+        }
+    }
+
+    @Test
+    void rejectsLibpqParameterThatTheDriverWouldIgnore() {
+        assertRefused(with("url", "postgresql://" + server.endpoint() + "/postgres?sslcrl=revoked"), "sslcrl");
+    }
+
+    @Test
+    void reportsWrongPasswordAlthoughAnotherHostIsDown() throws IOException {
+        Map<String, String> config = with(
+                "url",
+                "jdbc:postgresql://" + server.endpoint() + "," + Ports.free().clientEndpoint() + "/postgres");
+        config.put(
+                "password-file",
+                Files.writeString(folder.resolve("wrong"), "secret").toString());
+        assertRefused(config, "password authentication failed");
     }
 
     @Test

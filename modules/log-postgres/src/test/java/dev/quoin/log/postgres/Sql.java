@@ -35,6 +35,17 @@ final class Sql implements AutoCloseable {
         }
     }
 
+    /** Returns the first value of a query's result. */
+    String value(String query) {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            row.next();
+            return row.getString(1);
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     /** Polls a query until it returns true. */
     void awaitTrue(String question) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class PostgresLogIT {
     private static final int KILLS = Integer.getInteger("quoin.postgres.kills", 1);
-    private static final Path PLUGINS = Path.of("../../modules/log-postgres/target/plugin");
     private static final String STANDBY = "standby";
 
     @TempDir
@@ -31,7 +30,7 @@ class PostgresLogIT {
         PostgresPrograms programs = PostgresPrograms.find().orElseThrow();
         try (PostgresServer one = PostgresServer.primary(programs, Map.of("synchronous_standby_names", STANDBY));
                 PostgresServer other = one.standby(STANDBY);
-                Members members = start(one.endpoint() + "," + other.endpoint());
+                Members members = start(directory, one.endpoint() + "," + other.endpoint(), "5s");
                 Load load = Load.on(members)) {
             for (int kill = 0; kill < KILLS; kill++) {
                 long begun = System.nanoTime();
@@ -48,14 +47,13 @@ class PostgresLogIT {
         }
     }
 
-    private Members start(String hosts) throws IOException {
+    static Members start(Path directory, String hosts, String timeout) throws IOException {
         Path password = Files.writeString(directory.resolve("password"), PostgresServer.PASSWORD);
         return Members.initialMembers(directory, 3)
-                .each(spec -> spec.flag("--plugin-dir", PLUGINS.toAbsolutePath().toString())
-                        .flag("--consensus", "shared-log")
+                .each(spec -> spec.flag("--consensus", "shared-log")
                         .flag("--log", "postgres")
-                        .flag("--postgres-url", "jdbc:postgresql://" + hosts + "/postgres")
-                        .flag("--postgres-user", PostgresServer.USER)
+                        .flag("--postgres-url", "postgresql://" + PostgresServer.USER + "@" + hosts + "/postgres")
+                        .flag("--postgres-timeout", timeout)
                         .flag("--postgres-password-file", password.toString()))
                 .start();
     }

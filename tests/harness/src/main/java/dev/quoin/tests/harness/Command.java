@@ -54,11 +54,16 @@ public final class Command {
         } catch (UncheckedIOException e) {
             return Optional.empty();
         }
-        List<String> all = new ArrayList<>(nobody);
+        return Optional.of(through(nobody));
+    }
+
+    /** Returns this command as the arguments of a wrapper, such as {@code nsenter}. */
+    public Command through(List<String> wrapper) {
+        List<String> all = new ArrayList<>(wrapper);
         all.addAll(words);
         Command command = new Command(all);
         environment.forEach(command::with);
-        return Optional.of(command);
+        return command;
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.quoin.log.postgres.connection;
 
-import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import java.io.IOException;
@@ -11,57 +10,36 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.postgresql.Driver;
 
 /**
  * The database's address and credentials.
  *
- * @param url the JDBC URL, without a password
- * @param location hosts, ports and database name, for messages
- * @param user the login name, or empty for the driver's default
+ * @param user the login name, or empty for the name in the URL or the driver's default
  * @param passwordFile the password file, read for each connection so that passwords can be rotated
+ * @param sslPasswordFile the file with the password of the client's TLS key
  * @param timeout the response timeout, after which a connection counts as broken
  */
 public record Database(
-        String url, String location, Optional<String> user, Optional<Path> passwordFile, Duration timeout) {
-    private static final String SCHEME = "jdbc:postgresql://";
-
+        DatabaseUrl url,
+        Optional<String> user,
+        Optional<Path> passwordFile,
+        Optional<Path> sslPasswordFile,
+        Duration timeout) {
     /** The SQLSTATE for invalid authorization. */
     private static final String INVALID_AUTHORIZATION = "28000";
 
-    /**
-     * Parses the URL.
-     *
-     * @throws ConfigException if it is invalid or contains a password; the message never includes the password
-     */
-    public static Database of(String url, Optional<String> user, Optional<Path> passwordFile, Duration timeout) {
-        Properties parts = url.startsWith(SCHEME) ? Driver.parseURL(url, new Properties()) : null;
-        if (parts == null) {
-            throw new ConfigException("--postgres-url is not of the form " + SCHEME + "db1,db2/quoin");
-        }
-        if (parts.getProperty("password") != null) {
-            throw new ConfigException("--postgres-url contains a password, which other users "
-                    + "can see: use --postgres-password-file instead");
-        }
-        return new Database(url, location(parts), user, passwordFile, timeout);
-    }
-
-    private static String location(Properties parts) {
-        String[] hosts = parts.getProperty("PGHOST", "localhost").split(",", -1);
-        String[] ports = parts.getProperty("PGPORT", "5432").split(",", -1);
-        return IntStream.range(0, hosts.length)
-                .mapToObj(i -> hosts[i] + ":" + ports[Math.min(i, ports.length - 1)])
-                .collect(Collectors.joining(",", "", "/" + parts.getProperty("PGDBNAME", "")));
+    /** Returns the maximum wait for a lock. It is shorter than the response timeout, so the server reports it first. */
+    public long lockTimeoutSeconds() {
+        return Math.max(1, timeout.toSeconds() / 2);
     }
 
     /**
-     * Connects to the primary.
+     * Connects to one host, and fails unless it is the primary.
      *
      * @param client the connection's application name
      */
-    Connection connect(String client) throws SQLException {
+    Connection connect(String host, String client) throws SQLException {
         String seconds = String.valueOf(timeout.toSeconds());
         Properties how = new Properties();
         how.setProperty("ApplicationName", client);
@@ -69,16 +47,17 @@ public record Database(
         how.setProperty("socketTimeout", seconds);
         how.setProperty("tcpKeepAlive", "true");
         how.setProperty("targetServerType", "primary");
-        // By default the driver would treat a former primary as current for 10 s.
-        how.setProperty("hostRecheckSeconds", "1");
         // Error details include row values, which are client commands.
         how.setProperty("logServerErrorDetail", "false");
         user.ifPresent(name -> how.setProperty("user", name));
         if (passwordFile.isPresent()) {
             how.setProperty("password", password(passwordFile.get()));
         }
+        if (sslPasswordFile.isPresent()) {
+            how.setProperty("sslpassword", password(sslPasswordFile.get()));
+        }
         // DriverManager cannot see the drivers of plugins.
-        Connection connection = new Driver().connect(url, how);
+        Connection connection = new Driver().connect(url.jdbcUrl(host), how);
         if (connection == null) {
             throw new SQLException("the driver does not accept the URL");
         }
@@ -95,12 +74,12 @@ public record Database(
 
     /** Creates an exception that names the database. */
     public ClusterException failure(Reason reason, String what) {
-        return new ClusterException(reason, "PostgreSQL at " + location + ": " + what);
+        return new ClusterException(reason, "PostgreSQL at " + url.location() + ": " + what);
     }
 
     /** Wraps a database or driver error in an exception that names the database. */
     public ClusterException failure(Reason reason, SQLException cause) {
-        String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("no response");
-        return new ClusterException(reason, "PostgreSQL at " + location + ": " + said, cause);
+        String said = SqlStates.firstLine(cause);
+        return new ClusterException(reason, "PostgreSQL at " + url.location() + ": " + said, cause);
     }
 }

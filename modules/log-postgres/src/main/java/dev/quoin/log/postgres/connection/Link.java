@@ -6,6 +6,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +35,21 @@ public final class Link implements AutoCloseable {
      */
     private static final String TERMINATE_PREVIOUS = """
             SELECT pg_terminate_backend(pid) FROM pg_stat_activity
-            WHERE application_name = ? AND usename = current_user AND pid <> pg_backend_pid()""";
+            WHERE application_name = ? AND usename = current_user AND datname = current_database()
+              AND pid <> pg_backend_pid()""";
+
+    /** The idle time after which a connection is tested before use. Back-to-back statements skip the round trip. */
+    private static final long IDLE_NANOS = Duration.ofMillis(10).toNanos();
 
     private final Database database;
     private final String client;
     private final Preparation preparation;
     private volatile @Nullable Connection connection;
     private volatile boolean closed;
+    /** The index of the connected host, or of the host to try first. */
+    private int host;
+
+    private long idleSince = System.nanoTime();
 
     /** Initializes each new connection. */
     public interface Preparation {
@@ -62,13 +74,56 @@ public final class Link implements AutoCloseable {
         if (open != null) {
             return open;
         }
-        requireOpen();
-        open = database.connect(client);
+        open = findPrimary();
         connection = open;
         // A concurrent close may have missed this connection.
         requireOpen();
         begin(open);
         return open;
+    }
+
+    /**
+     * Like {@link #connection}, but replaces a connection that broke while it was idle, for example because the server
+     * restarted. A write on it would fail with an unknown outcome, and could therefore not be retried.
+     */
+    public Connection testedConnection() throws SQLException {
+        Connection open = connection;
+        if (open != null && System.nanoTime() - idleSince > IDLE_NANOS) {
+            try (Statement ping = open.createStatement()) {
+                ping.execute("");
+            } catch (SQLException e) {
+                dropAfter(e);
+            }
+        }
+        return connection();
+    }
+
+    /** Records that the connection has just responded. */
+    public void markIdle() {
+        idleSince = System.nanoTime();
+    }
+
+    /**
+     * Tries each host with its own timeout. Given all hosts, the driver would share one timeout among them, so a host
+     * that drops packets would leave no time for the others.
+     */
+    private Connection findPrimary() throws SQLException {
+        List<String> hosts = database.url().hosts();
+        Map<String, SQLException> failures = new TreeMap<>();
+        for (int i = 0; i < hosts.size(); i++) {
+            requireOpen();
+            try {
+                return database.connect(hosts.get(host), client);
+            } catch (SQLException e) {
+                failures.put(hosts.get(host), e);
+                skipHost();
+            }
+        }
+        throw SqlStates.combine(failures);
+    }
+
+    private void skipHost() {
+        host = (host + 1) % database.url().hosts().size();
     }
 
     private void requireOpen() throws SQLException {
@@ -81,18 +136,29 @@ public final class Link implements AutoCloseable {
     private void begin(Connection open) throws SQLException {
         try (Statement session = open.createStatement();
                 PreparedStatement terminate = open.prepareStatement(TERMINATE_PREVIOUS)) {
-            session.execute(SESSION.formatted(Math.max(1, database.timeout().toSeconds() / 2)));
+            session.execute(SESSION.formatted(database.lockTimeoutSeconds()));
             terminate.setString(1, client);
             terminate.execute();
             preparation.prepare(open);
-        } catch (SQLException | RuntimeException e) {
+        } catch (SQLException e) {
+            dropAfter(e);
+            throw e;
+        } catch (RuntimeException e) {
             drop();
             throw e;
         }
     }
 
+    /** Aborts a failed connection. If the host did not respond, the next connection tries it last. */
+    public void dropAfter(SQLException failure) {
+        if (connection != null && SqlStates.isTimeout(failure)) {
+            skipHost();
+        }
+        drop();
+    }
+
     /** Aborts the connection. */
-    public void drop() {
+    private void drop() {
         Connection open = connection;
         connection = null;
         if (open != null) {
@@ -107,7 +173,7 @@ public final class Link implements AutoCloseable {
 
     /** Drops the connection after a failure and returns the exception to report. */
     public ClusterException failure(Reason reason, SQLException cause) {
-        drop();
+        dropAfter(cause);
         return closed ? database.failure(Reason.STOPPED, "the log is closed") : database.failure(reason, cause);
     }
 

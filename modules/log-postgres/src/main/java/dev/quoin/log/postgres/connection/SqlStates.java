@@ -1,7 +1,12 @@
 package dev.quoin.log.postgres.connection;
 
+import java.net.SocketTimeoutException;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.SQLWarning;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.StringJoiner;
 
 /** Classifies failures by SQLSTATE. */
 public final class SqlStates {
@@ -19,6 +24,28 @@ public final class SqlStates {
      */
     public static boolean isCancelledWait(SQLWarning warning) {
         return "01000".equals(warning.getSQLState());
+    }
+
+    /** Returns true if the server did not respond in time. */
+    static boolean isTimeout(SQLException failure) {
+        return failure instanceof SQLTimeoutException || failure.getCause() instanceof SocketTimeoutException;
+    }
+
+    /** Combines the failures of all hosts. The result is transient only if each of them is. */
+    static SQLException combine(Map<String, SQLException> failures) {
+        SQLException decisive = failures.values().stream()
+                .min(Comparator.comparing(SqlStates::isTransient))
+                .orElseThrow();
+        if (failures.size() == 1) {
+            return decisive;
+        }
+        StringJoiner message = new StringJoiner("; ");
+        failures.forEach((host, failure) -> message.add(host + ": " + firstLine(failure)));
+        return new SQLException(message.toString(), decisive.getSQLState(), decisive);
+    }
+
+    static String firstLine(SQLException failure) {
+        return String.valueOf(failure.getMessage()).lines().findFirst().orElse("no response");
     }
 
     /** Returns true if a retry may succeed without a configuration change. */

@@ -64,6 +64,7 @@ final class PostgresDirectory {
                         "--no-locale",
                         "--no-sync")
                 .with("LC_ALL", "C"));
+        append("pg_hba.conf", "host all,replication all samenet scram-sha-256\n");
     }
 
     /** Copies a running server's data to create a standby. */
@@ -84,8 +85,12 @@ final class PostgresDirectory {
                 .append(" = '")
                 .append(value.replace("\\", "\\\\").replace("'", "''"))
                 .append("'\n"));
+        append("postgresql.conf", lines);
+    }
+
+    private void append(String file, CharSequence lines) {
         try {
-            Files.writeString(data.resolve("postgresql.conf"), lines, StandardOpenOption.APPEND);
+            Files.writeString(data.resolve(file), lines, StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -96,8 +101,10 @@ final class PostgresDirectory {
         run(command("pg_ctl", what));
     }
 
-    BackgroundCommand server() {
-        return unprivileged(command("postgres").with("LC_ALL", "C")).background();
+    BackgroundCommand server(List<String> wrapper) {
+        return unprivileged(command("postgres").with("LC_ALL", "C"))
+                .through(wrapper)
+                .background();
     }
 
     private Command command(String program, String... arguments) {

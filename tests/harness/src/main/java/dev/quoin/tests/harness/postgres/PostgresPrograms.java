@@ -44,8 +44,8 @@ public record PostgresPrograms(Path bin) {
 
     /** Returns the reason to give when a test is skipped because PostgreSQL is missing. */
     public static String missing() {
-        return "no PostgreSQL to test with: install it, or name the folder of its " + String.join(", ", NEEDED)
-                + " by -D" + PROPERTY;
+        return "PostgreSQL was not found: install it, or set -D" + PROPERTY + " to the directory that contains "
+                + String.join(", ", NEEDED);
     }
 
     /** Returns the {@code bin} directory of each installed version, newest first. */

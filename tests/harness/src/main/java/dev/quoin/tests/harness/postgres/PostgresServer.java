@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PostgreSQL primary or standby on the loopback interface, with the database {@code postgres} and the user
- * {@link #USER}. Not thread-safe.
+ * A PostgreSQL primary or standby, by default on the loopback interface, with the database {@code postgres} and the
+ * user {@link #USER}. Not thread-safe.
  */
 public final class PostgresServer implements AutoCloseable {
     /** The superuser's name. */
@@ -18,15 +18,19 @@ public final class PostgresServer implements AutoCloseable {
     /** The user's password. */
     public static final String PASSWORD = "p'ass word";
 
+    private static final String LOOPBACK = "127.0.0.1";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final PostgresDirectory directory;
-    private final int port;
+    private final String address;
+    private final List<String> wrapper;
+    private final int port = Ports.free().client();
     private @Nullable BackgroundCommand process;
 
-    private PostgresServer(PostgresDirectory directory, int port) {
+    private PostgresServer(PostgresDirectory directory, String address, List<String> wrapper) {
         this.directory = directory;
-        this.port = port;
+        this.address = address;
+        this.wrapper = wrapper;
     }
 
     /**
@@ -35,8 +39,18 @@ public final class PostgresServer implements AutoCloseable {
      * @param settings additional configuration settings
      */
     public static PostgresServer primary(PostgresPrograms programs, Map<String, String> settings) {
-        PostgresServer server =
-                new PostgresServer(new PostgresDirectory(programs), Ports.free().client());
+        return primary(programs, settings, LOOPBACK, List.of());
+    }
+
+    /**
+     * Creates and starts a primary in another network namespace.
+     *
+     * @param address its address in that namespace
+     * @param wrapper the command that enters the namespace
+     */
+    public static PostgresServer primary(
+            PostgresPrograms programs, Map<String, String> settings, String address, List<String> wrapper) {
+        PostgresServer server = new PostgresServer(new PostgresDirectory(programs), address, wrapper);
         return server.closeOnFailure(() -> {
             server.directory.initialise(USER, PASSWORD);
             server.configure(settings);
@@ -61,8 +75,7 @@ public final class PostgresServer implements AutoCloseable {
      * @param name the standby's {@code application_name}
      */
     public PostgresServer standby(String name) {
-        PostgresServer standby = new PostgresServer(
-                new PostgresDirectory(directory.programs()), Ports.free().client());
+        PostgresServer standby = new PostgresServer(new PostgresDirectory(directory.programs()), LOOPBACK, List.of());
         return standby.closeOnFailure(() -> standby.follow(this, name));
     }
 
@@ -75,13 +88,13 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     private String connection(String name) {
-        return "host=127.0.0.1 port=" + port + " user=" + USER + " password='" + PASSWORD.replace("'", "\\'")
+        return "host=" + address + " port=" + port + " user=" + USER + " password='" + PASSWORD.replace("'", "\\'")
                 + "' application_name=" + name;
     }
 
     private void configure(Map<String, String> settings) {
         directory.configure(Map.of(
-                "listen_addresses", "127.0.0.1",
+                "listen_addresses", address,
                 "port", String.valueOf(port),
                 "unix_socket_directories", "",
                 "shared_buffers", "32MB",
@@ -97,7 +110,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Starts the server and waits until it accepts connections. */
     public void start() {
-        BackgroundCommand started = directory.server();
+        BackgroundCommand started = directory.server(wrapper);
         process = started;
         started.errors().awaitLine(line -> line.contains("ready to accept"), TIMEOUT, "PostgreSQL's ready message");
     }
@@ -124,7 +137,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Returns the server's host and port. */
     public String endpoint() {
-        return "127.0.0.1:" + port;
+        return address + ":" + port;
     }
 
     @Override
