@@ -89,6 +89,10 @@ public final class CommandLine {
     }
 
     private void notAFlag(@Nullable String argument) {
+        if ("gateway".equals(argument) || "grpc-proxy".equals(argument)) {
+            throw new ConfigException("Quoin has no \"" + argument + "\" command: run etcd's own \"etcd " + argument
+                    + " start\" with --endpoints set to the client URLs of the Quoin members");
+        }
         if (argument != null) {
             throw new ConfigException("\"" + argument + "\" is not a valid flag");
         }

@@ -5,10 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The value of {@code --feature-gates}, for example {@code Name=true,Other=false}. If Quoin implements only one state
- * of an etcd gate, only that state is accepted. Unknown gates are rejected.
+ * of an etcd gate, only that state is accepted. Unknown gates are rejected. {@code AllAlpha} and {@code AllBeta} set
+ * the configurable gates of their stage that are not given by name.
  */
 public final class FeatureGates {
     static final String COMPACT_HASH_CHECK = "CompactHashCheck";
@@ -34,14 +36,19 @@ public final class FeatureGates {
     static {
         FIXED.put("LeaseCheckpoint", true);
         FIXED.put("LeaseCheckpointPersist", true);
+        FIXED.put("NonBlockingDefrag", true);
         FIXED.put("SetMemberLocalAddr", false);
         FIXED.put("StopGRPCServiceOnDefrag", false);
         FIXED.put("TxnModeWriteWithSharedBuffer", true);
     }
 
-    private static final Set<String> BETA = Set.of("FastLeaseKeepAlive", "TxnModeWriteWithSharedBuffer");
+    private static final Set<String> BETA =
+            Set.of(FAST_LEASE_KEEP_ALIVE, "NonBlockingDefrag", "TxnModeWriteWithSharedBuffer");
 
-    private final Map<String, Boolean> states = new HashMap<>(SWITCHED);
+    private static final String ALL_ALPHA = "AllAlpha";
+    private static final String ALL_BETA = "AllBeta";
+
+    private final Map<String, Boolean> given = new HashMap<>();
 
     private FeatureGates() {}
 
@@ -62,14 +69,18 @@ public final class FeatureGates {
 
     /** Returns true if the feature is enabled. */
     public boolean isOn(String name) {
-        return states.getOrDefault(name, FIXED.getOrDefault(name, false));
+        Boolean byDefault = SWITCHED.get(name);
+        if (byDefault == null) {
+            return FIXED.getOrDefault(name, false);
+        }
+        return given.getOrDefault(name, given.getOrDefault(BETA.contains(name) ? ALL_BETA : ALL_ALPHA, byDefault));
     }
 
     /** Returns the name of every gate with its maturity stage in etcd. */
     public static Map<String, String> all() {
         Map<String, String> stages = new TreeMap<>();
-        SWITCHED.keySet().forEach(name -> stages.put(name, "ALPHA"));
-        FIXED.keySet().forEach(name -> stages.put(name, BETA.contains(name) ? "BETA" : "ALPHA"));
+        Stream.concat(SWITCHED.keySet().stream(), FIXED.keySet().stream())
+                .forEach(name -> stages.put(name, BETA.contains(name) ? "BETA" : "ALPHA"));
         return stages;
     }
 
@@ -81,12 +92,12 @@ public final class FeatureGates {
         String name = part.substring(0, equals).strip();
         boolean on = isTrue(name, part.substring(equals + 1).strip(), text);
         Boolean only = FIXED.get(name);
-        if (SWITCHED.containsKey(name)) {
-            states.put(name, on);
+        if (SWITCHED.containsKey(name) || name.equals(ALL_ALPHA) || name.equals(ALL_BETA)) {
+            given.put(name, on);
         } else if (only == null) {
             throw invalid(text, "unrecognized feature gate: " + name);
         } else if (only != on) {
-            throw invalid(text, "only " + name + "=" + only + " is supported yet");
+            throw invalid(text, "Quoin supports only " + name + "=" + only);
         }
     }
 

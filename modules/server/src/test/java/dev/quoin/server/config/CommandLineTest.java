@@ -109,6 +109,14 @@ class CommandLineTest {
                 .withMessage(message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"gateway", "grpc-proxy"})
+    void proxyCommandNamesTheAlternative(String command) {
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> parse(command, "start", "--endpoints=127.0.0.1:2379"))
+                .withMessageContaining("run etcd's own \"etcd " + command + " start\"");
+    }
+
     @Test
     void rejectsArgumentsAfterDoubleDash() {
         assertThatExceptionOfType(ConfigException.class)

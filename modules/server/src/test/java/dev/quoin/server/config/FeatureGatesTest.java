@@ -45,6 +45,29 @@ class FeatureGatesTest {
     }
 
     @Test
+    void acceptsNonBlockingDefrag() {
+        assertThat(FeatureGates.parse("NonBlockingDefrag=true").isOn("NonBlockingDefrag"))
+                .isTrue();
+    }
+
+    @Test
+    void stageGateSetsGatesThatAreNotNamed() {
+        FeatureGates alpha = FeatureGates.parse("CompactHashCheck=false,AllAlpha=true");
+        assertThat(alpha.isOn(FeatureGates.INITIAL_CORRUPT_CHECK)).isTrue();
+        assertThat(alpha.isOn(FeatureGates.COMPACT_HASH_CHECK)).isFalse();
+        FeatureGates beta = FeatureGates.parse("AllBeta=false");
+        assertThat(beta.isOn(FeatureGates.FAST_LEASE_KEEP_ALIVE)).isFalse();
+        assertThat(beta.isOn(FeatureGates.COMPACT_HASH_CHECK)).isTrue();
+    }
+
+    @Test
+    void reportsSameStagesAsEtcd() {
+        assertThat(FeatureGates.all())
+                .containsEntry("FastLeaseKeepAlive", "BETA")
+                .containsEntry("PriorityRequest", "ALPHA");
+    }
+
+    @Test
     void rejectsUnknownAndUnsupportedGates() {
         assertThatThrownBy(() -> FeatureGates.parse("Nonsense=true"))
                 .isInstanceOf(UsageException.class)
@@ -54,7 +77,7 @@ class FeatureGatesTest {
         assertThatThrownBy(() -> FeatureGates.parse("CompactHashCheck=maybe"))
                 .hasMessageContaining("invalid value of CompactHashCheck=maybe");
         assertThatThrownBy(() -> FeatureGates.parse("LeaseCheckpoint=false"))
-                .hasMessageContaining("only LeaseCheckpoint=true is supported yet");
+                .hasMessageContaining("Quoin supports only LeaseCheckpoint=true");
     }
 
     private static boolean isOn(String text) {
