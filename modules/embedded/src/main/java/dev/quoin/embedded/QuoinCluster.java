@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -144,6 +145,17 @@ public final class QuoinCluster implements AutoCloseable {
         start();
     }
 
+    /**
+     * Stops all members, waits for the given delay, and starts them again with the same addresses and data.
+     *
+     * @throws InterruptedException if the wait is interrupted, in which case the members stay stopped
+     */
+    public void restart(long delay, TimeUnit unit) throws InterruptedException {
+        stop();
+        unit.sleep(delay);
+        start();
+    }
+
     /** Runs a step on all members concurrently, because a member serves only after a majority is running. */
     private void forAll(Consumer<QuoinServer> step) {
         List<CompletableFuture<Void>> steps = members.stream()
@@ -186,6 +198,21 @@ public final class QuoinCluster implements AutoCloseable {
         return members.stream()
                 .map(member -> Objects.requireNonNull(member.peerUrl()))
                 .toList();
+    }
+
+    /** Returns {@link #name()}, under the name that jetcd's test cluster uses. */
+    public String clusterName() {
+        return name();
+    }
+
+    /** Returns {@link #endpoints()}, under the name that jetcd's test cluster uses. */
+    public List<URI> clientEndpoints() {
+        return endpoints();
+    }
+
+    /** Returns {@link #members()}, under the name that jetcd's test cluster uses. */
+    public List<QuoinServer> containers() {
+        return members();
     }
 
     /** Returns the current state of each member. */

@@ -211,6 +211,11 @@ public final class QuoinServer implements AutoCloseable {
         return plan.clientUrl();
     }
 
+    /** Returns {@link #clientUrl()}, under the name that jetcd's test container uses. */
+    public URI clientEndpoint() {
+        return clientUrl();
+    }
+
     /** Returns the peer URL, or null for a standalone node. */
     public @Nullable URI peerUrl() {
         return plan.peerUrl();

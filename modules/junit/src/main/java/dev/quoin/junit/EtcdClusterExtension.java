@@ -3,15 +3,17 @@ package dev.quoin.junit;
 import dev.quoin.embedded.QuoinCluster;
 import dev.quoin.embedded.QuoinServer;
 import dev.quoin.embedded.QuoinTls;
+import dev.quoin.junit.log.DebugLogging;
 import dev.quoin.junit.log.LastLines;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -53,6 +55,7 @@ public final class EtcdClusterExtension
     private final String name;
     private final QuoinCluster.Builder description;
     private final boolean forTheRun;
+    private final boolean debug;
     private @Nullable QuoinCluster cluster;
     /** The number of test classes, including nested ones, that enclose the current test and use the cluster. */
     private int classes;
@@ -63,9 +66,10 @@ public final class EtcdClusterExtension
     }
 
     private EtcdClusterExtension(Builder builder) {
-        name = builder.name;
-        description = builder.description.name(name);
+        name = builder.clusterName();
+        description = builder.describe().name(name);
         forTheRun = builder.forTheRun;
+        debug = builder.debug;
     }
 
     /** Returns a builder for an extension, whose cluster has one member by default. */
@@ -108,12 +112,12 @@ public final class EtcdClusterExtension
 
     /** Stops all members and starts them again after the given delay. */
     public void restart(long delay, TimeUnit unit) {
-        cluster().stop();
-        long end = System.nanoTime() + unit.toNanos(delay);
-        while (System.nanoTime() - end < 0) {
-            LockSupport.parkNanos(end - System.nanoTime());
+        try {
+            cluster().restart(delay, unit);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while restarting cluster " + name, e);
         }
-        cluster().start();
     }
 
     /** Returns the certificates that {@link Builder#withSsl} configures. Clients must trust their CA. */
@@ -139,6 +143,10 @@ public final class EtcdClusterExtension
             return;
         }
         LastLines.ofThisProcess();
+        if (debug) {
+            // JUnit closes the value when the class or test of this context ends.
+            context.getStore(NAMESPACE).put(this, DebugLogging.enable());
+        }
         if (forTheRun) {
             cluster = context.getRoot()
                     .getStore(NAMESPACE)
@@ -191,7 +199,7 @@ public final class EtcdClusterExtension
         QuoinCluster ended = cluster;
         cluster = null;
         if (ended != null && !forTheRun) {
-            RUNNING.remove(name);
+            RUNNING.remove(name, ended);
             ended.close();
         }
     }
@@ -209,10 +217,17 @@ public final class EtcdClusterExtension
         return type == QuoinCluster.class ? cluster() : type == QuoinServer.class ? first : first.clientUrl();
     }
 
-    /** Builds the extension and configures its cluster. */
+    /** Builds extensions. Later changes to a builder do not affect the extensions that it has already built. */
     public static final class Builder {
-        private final QuoinCluster.Builder description = QuoinCluster.builder().members(1);
-        private String name = "quoin-" + UUID.randomUUID();
+        private final String defaultSharedName = randomName();
+        private final List<String> flags = new ArrayList<>();
+        private final Map<String, String> users = new LinkedHashMap<>();
+        private List<String> backends = List.of();
+        private @Nullable String name;
+        private @Nullable String prefix;
+        private int nodes = 1;
+        private boolean ssl;
+        private boolean debug;
         private boolean forTheRun;
 
         private Builder() {}
@@ -225,39 +240,54 @@ public final class EtcdClusterExtension
 
         /** Sets the prefix of the member names. */
         public Builder withPrefix(String prefix) {
-            description.memberPrefix(prefix);
+            this.prefix = prefix;
             return this;
         }
 
         /** Sets the number of members. */
         public Builder withNodes(int nodes) {
-            description.members(nodes);
+            this.nodes = nodes;
             return this;
         }
 
-        /** Enables TLS for client and peer connections. See {@link EtcdClusterExtension#certificates}. */
+        /** Enables or disables TLS for client and peer connections. See {@link EtcdClusterExtension#certificates}. */
         public Builder withSsl(boolean ssl) {
-            if (ssl) {
-                description.tls(Certificates.tls());
-            }
+            this.ssl = ssl;
+            return this;
+        }
+
+        /**
+         * Enables debug logging while the cluster is in use. This sets the level of the logger {@code dev.quoin} in
+         * Logback or {@code java.util.logging}, so it affects all clusters in the process.
+         */
+        public Builder withDebug(boolean debug) {
+            this.debug = debug;
+            return this;
+        }
+
+        /**
+         * Exists for tests written for jetcd, which mount a host directory to keep the data across a restart. Without
+         * containers the data is always in a host directory, so it survives a restart with either value.
+         */
+        public Builder withMountDirectory(boolean mountDirectory) {
             return this;
         }
 
         /** Adds etcd-compatible command-line flags, such as {@code --max-txn-ops=1024}. */
         public Builder withAdditionalArgs(Collection<String> arguments) {
-            description.flags(arguments.toArray(String[]::new));
+            flags.addAll(arguments);
             return this;
         }
 
         /** Sets the storage backend. Several names are assigned to the members round-robin. */
         public Builder withBackend(String... names) {
-            description.backend(names);
+            backends = List.of(names);
             return this;
         }
 
         /** Enables authentication and adds a user who can read and write all keys. {@code root} has all permissions. */
         public Builder withUser(String user, String password) {
-            description.user(user, password);
+            users.put(user, password);
             return this;
         }
 
@@ -273,6 +303,29 @@ public final class EtcdClusterExtension
         /** Creates the extension. */
         public EtcdClusterExtension build() {
             return new EtcdClusterExtension(this);
+        }
+
+        private String clusterName() {
+            if (name != null) {
+                return name;
+            }
+            return forTheRun ? defaultSharedName : randomName();
+        }
+
+        private static String randomName() {
+            return "quoin-" + UUID.randomUUID();
+        }
+
+        private QuoinCluster.Builder describe() {
+            QuoinCluster.Builder cluster = QuoinCluster.builder()
+                    .members(nodes)
+                    .backend(backends.toArray(String[]::new))
+                    .flags(flags.toArray(String[]::new));
+            users.forEach(cluster::user);
+            if (prefix != null) {
+                cluster.memberPrefix(prefix);
+            }
+            return ssl ? cluster.tls(Certificates.tls()) : cluster;
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.quoin.junit.log;
 
 import java.util.logging.Handler;
+import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
@@ -19,6 +20,13 @@ final class JulLines extends Handler {
 
     static void listen(LastLines lines) {
         LOGGER.addHandler(new JulLines(lines));
+    }
+
+    /** Enables debug logging, and returns a task that restores the previous level. */
+    static Runnable enableDebug() {
+        Level previous = LOGGER.getLevel();
+        LOGGER.setLevel(Level.FINE);
+        return () -> LOGGER.setLevel(previous);
     }
 
     @Override

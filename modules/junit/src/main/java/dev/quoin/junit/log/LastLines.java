@@ -9,6 +9,9 @@ public final class LastLines {
     /** The common prefix of the names of a node's loggers. */
     static final String LOGGERS = "dev.quoin";
 
+    static final String LOGBACK = "ch.qos.logback.classic.LoggerContext";
+    static final String JUL = "org.slf4j.jul.JDK14LoggerFactory";
+
     private static final int MOST = 300;
 
     private static final LastLines ALL = new LastLines();
@@ -26,13 +29,17 @@ public final class LastLines {
         return ALL;
     }
 
+    /** Identifies the logging library by a class name, because its classes cannot be loaded if it is absent. */
+    static String library() {
+        return LoggerFactory.getILoggerFactory().getClass().getName();
+    }
+
     /** Installs the capture once per process, through class initialization. */
     private static final class Listening {
         static {
-            // Compare class names, because LogbackLines must not be loaded if Logback is absent.
-            switch (LoggerFactory.getILoggerFactory().getClass().getName()) {
-                case "ch.qos.logback.classic.LoggerContext" -> LogbackLines.listen(ALL);
-                case "org.slf4j.jul.JDK14LoggerFactory" -> JulLines.listen(ALL);
+            switch (library()) {
+                case LOGBACK -> LogbackLines.listen(ALL);
+                case JUL -> JulLines.listen(ALL);
                 default -> ALL.add("(log capture is not supported for this logging library)");
             }
         }

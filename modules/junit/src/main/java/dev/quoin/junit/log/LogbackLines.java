@@ -1,5 +1,6 @@
 package dev.quoin.junit.log;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
@@ -22,6 +23,14 @@ final class LogbackLines extends AppenderBase<ILoggingEvent> {
         appender.setName("quoin-last-lines");
         appender.start();
         logger.addAppender(appender);
+    }
+
+    /** Enables debug logging, and returns a task that restores the previous level. */
+    static Runnable enableDebug() {
+        Logger logger = (Logger) LoggerFactory.getLogger(LastLines.LOGGERS);
+        Level previous = logger.getLevel();
+        logger.setLevel(Level.DEBUG);
+        return () -> logger.setLevel(previous);
     }
 
     @Override
