@@ -126,6 +126,7 @@
     <gson.version>2.14.0</gson.version>
     <lit-html.version>3.3.1</lit-html.version>
     <uplot.version>1.6.30</uplot.version>
+    <kubernetes-proto.version>27.0.1</kubernetes-proto.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>

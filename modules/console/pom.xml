@@ -18,6 +18,7 @@
   <properties>
     <!-- the plugin serves static files from this directory -->
     <console.libraries>${project.build.outputDirectory}/dev/quoin/console/web/app/library</console.libraries>
+    <console.generator.jars>${project.build.directory}/schema-generator</console.generator.jars>
   </properties>
 
   <dependencies>
@@ -71,6 +72,55 @@
                   </fileMappers>
                 </artifactItem>
               </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Only the schema generator uses these jars, so they are not dependencies of the module. -->
+            <id>schema-generator-jars</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${console.generator.jars}</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.kubernetes</groupId>
+                  <artifactId>client-java-proto</artifactId>
+                  <version>${kubernetes-proto.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.google.protobuf</groupId>
+                  <artifactId>protobuf-java</artifactId>
+                  <version>${protobuf.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>kubernetes-schema</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>--sun-misc-unsafe-memory-access=allow</argument>
+                <argument>--class-path</argument>
+                <argument>${console.generator.jars}/protobuf-java-${protobuf.version}.jar${path.separator}${console.generator.jars}/client-java-proto-${kubernetes-proto.version}.jar</argument>
+                <argument>${project.basedir}/src/build/java/KubernetesSchema.java</argument>
+                <argument>${console.generator.jars}/client-java-proto-${kubernetes-proto.version}.jar</argument>
+                <argument>${console.libraries}/kubernetes.json</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

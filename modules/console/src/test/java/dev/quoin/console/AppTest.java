@@ -40,6 +40,16 @@ class AppTest {
         assertThat(seen).hasSizeGreaterThan(40);
     }
 
+    @Test
+    void servesKubernetesSchema() throws InterruptedException {
+        try (Visitor visitor = new Visitor(new TestApi(), Pages.NONE)) {
+            Page page = visitor.ask("GET", "/console/library/kubernetes.json", new byte[0]);
+            assertThat(new String(page.body(), StandardCharsets.UTF_8))
+                    .contains("\"core.v1.Pod\":", "\"apps.v1.Deployment\":", "\"coordination.v1.Lease\":")
+                    .contains("\"2\":[\"containers\",\"core.v1.Container\",\"list\"]");
+        }
+    }
+
     private static List<String> named(String path, Page page) {
         boolean script = page.contentType().startsWith("text/javascript");
         if (!script && !page.contentType().startsWith("text/html")) {

@@ -12,6 +12,7 @@ import dev.quoin.protocol.rpc.MemberListResponse;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
@@ -29,22 +30,25 @@ import org.jspecify.annotations.Nullable;
 public final class Members {
     private static final String MEMBER = "member/";
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    /** A leadership transfer takes up to an election timeout, and unlike a poll it is not repeated. */
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(15);
+
     private static final int MAX_BYTES = 64 << 10;
     private static final String JSON = "application/json";
     private static final String MESSAGE = "application/x-protobuf";
 
     /** The allowed operations, and their endpoints on other members. */
     private static final Map<String, Route> ROUTES = Map.of(
-            "metrics", new Route("GET", "/metrics", ""),
-            "history", new Route("GET", "/console/history", ""),
-            "status", new Route("POST", "/v3/maintenance/status", JSON),
-            "move-leader", new Route("POST", "/v3/maintenance/transfer-leadership", JSON),
-            "watches", new Route("POST", "/console/call/quoinpb.Watchers/List", MESSAGE));
+            "metrics", new Route("GET", "/metrics", "", TIMEOUT),
+            "history", new Route("GET", "/console/history", "", TIMEOUT),
+            "status", new Route("POST", "/v3/maintenance/status", JSON, TIMEOUT),
+            "move-leader", new Route("POST", "/v3/maintenance/transfer-leadership", JSON, TRANSFER_TIMEOUT),
+            "watches", new Route("POST", "/console/call/quoinpb.Watchers/List", MESSAGE, TIMEOUT));
 
     private final Function<String, @Nullable PageHandler> calls;
     private final MemberTls tls;
 
-    private record Route(String method, String path, String type) {}
+    private record Route(String method, String path, String type, Duration timeout) {}
 
     /**
      * Creates the proxy.
@@ -125,7 +129,7 @@ public final class Members {
 
         private Page forward(URI url, PageRequest request) {
             HttpRequest.Builder query =
-                    HttpRequest.newBuilder(url).timeout(TIMEOUT).headers(Guard.HEADER, "1", Guard.FORWARDED, "1");
+                    HttpRequest.newBuilder(url).timeout(route.timeout).headers(Guard.HEADER, "1", Guard.FORWARDED, "1");
             String token = request.headers().apply("authorization");
             if (token != null) {
                 query.header("Authorization", token);
@@ -136,7 +140,7 @@ public final class Members {
             try {
                 return passedOn(tls.client().send(query.build(), HttpResponse.BodyHandlers.ofByteArray()));
             } catch (IOException | RuntimeException e) {
-                return failure(502, reason(e));
+                return failure(502, reason(e, route.timeout));
             } catch (InterruptedException e) {
                 return failure(502, "interrupted");
             }
@@ -152,9 +156,12 @@ public final class Members {
         return Page.of(status, "text/plain; charset=utf-8", Guard.DATA, text);
     }
 
-    private static String reason(Exception error) {
+    private static String reason(Exception error, Duration timeout) {
+        if (error instanceof HttpConnectTimeoutException) {
+            return "connection timed out";
+        }
         if (error instanceof HttpTimeoutException) {
-            return "no response within " + TIMEOUT.toSeconds() + " s";
+            return "no response within " + timeout.toSeconds() + " s";
         }
         String message = String.valueOf(error.getMessage());
         if (message.contains("unknown authority")) {

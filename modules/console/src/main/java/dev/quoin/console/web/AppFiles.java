@@ -18,6 +18,7 @@ public final class AppFiles {
             "css", "text/css; charset=utf-8",
             "html", "text/html; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
+            "json", "application/json",
             "svg", "image/svg+xml");
 
     /** The content security policy. It allows only this member's resources, whatever a key or value contains. */

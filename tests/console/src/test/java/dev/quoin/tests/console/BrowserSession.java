@@ -7,7 +7,9 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.assertj.core.api.Assertions;
 
@@ -21,14 +23,19 @@ final class BrowserSession implements AutoCloseable {
     private final String origin;
     private final List<String> violations = new ArrayList<>();
 
-    BrowserSession(Chromium chromium, String origin) {
-        this(chromium, origin, new Browser.NewContextOptions());
+    /** Opens a tab in the shared browser context. */
+    BrowserSession(String origin) {
+        this(origin, Fixtures.chromium().sharedContext());
     }
 
-    BrowserSession(Chromium chromium, String origin, Browser.NewContextOptions options) {
+    /** Opens a tab in a browser context of its own. */
+    BrowserSession(String origin, Browser.NewContextOptions options) {
+        this(origin, Fixtures.chromium().newContext(options));
+    }
+
+    private BrowserSession(String origin, BrowserContext context) {
         this.origin = origin;
-        context = chromium.browser().newContext(options.setIgnoreHTTPSErrors(true));
-        context.setDefaultTimeout(Chromium.TIMEOUT_MILLIS);
+        this.context = context;
         page = context.newPage();
         page.onPageError(error -> violations.add("error: " + error));
         page.onDialog(dialog -> {
@@ -55,6 +62,15 @@ final class BrowserSession implements AutoCloseable {
     BrowserSession open(String address) {
         page.navigate(origin + "/console/#/" + address);
         return this;
+    }
+
+    BrowserSession openKey(String key) {
+        return open("keys/key/" + encode(key));
+    }
+
+    /** Encodes a key for use in an address. */
+    static String encode(String key) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Opens a page through the navigation bar. */
@@ -104,7 +120,10 @@ final class BrowserSession implements AutoCloseable {
 
     @Override
     public void close() {
-        context.close();
+        page.close();
+        if (context != Fixtures.chromium().sharedContext()) {
+            context.close();
+        }
         Assertions.assertThat(violations).isEmpty();
     }
 }

@@ -1,7 +1,6 @@
 package dev.quoin.tests.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.options.AriaRole;
@@ -18,9 +17,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests authentication with a browser's client certificate. */
+@ExtendWith(Fixtures.class)
 class CertificatesIT {
     @TempDir
     Path directory;
@@ -29,24 +30,22 @@ class CertificatesIT {
 
     @Test
     void logsInWithClientCertificate() throws IOException {
-        assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
         Files.writeString(directory.resolve("ca.crt"), authority.pem());
         authority.certificate("member").hosts("127.0.0.1").issue().write(directory, "member");
         IssuedCertificate root =
                 authority.certificate("root").forClients().issue().write(directory, "root");
-        try (Chromium chromium = Chromium.start();
-                Cluster cluster = Cluster.secure(
-                        directory,
-                        spec -> spec.flag("--cert-file", file("member.crt"))
-                                .flag("--key-file", file("member.key"))
-                                .flag("--trusted-ca-file", file("ca.crt"))
-                                .flag("--client-cert-auth", "true"))) {
+        try (Cluster cluster = Cluster.secure(
+                directory,
+                spec -> spec.flag("--cert-file", file("member.crt"))
+                        .flag("--key-file", file("member.key"))
+                        .flag("--trusted-ca-file", file("ca.crt"))
+                        .flag("--client-cert-auth", "true"))) {
             enableUsers(cluster);
             ClientCertificate shown = new ClientCertificate(cluster.url(0))
                     .setCert(bytes(root.pem()))
                     .setKey(bytes(root.keyPem()));
             Browser.NewContextOptions options = new Browser.NewContextOptions().setClientCertificates(List.of(shown));
-            try (BrowserSession session = new BrowserSession(chromium, cluster.url(0), options).open("cluster")) {
+            try (BrowserSession session = new BrowserSession(cluster.url(0), options).open("cluster")) {
                 session.awaitText("by certificate");
                 session.awaitText("All 3 members are reachable.");
                 session.awaitText("client:");

@@ -1,6 +1,7 @@
 package dev.quoin.tests.console;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
@@ -31,6 +32,7 @@ final class Chromium implements AutoCloseable {
 
     private final Playwright playwright;
     private final Browser browser;
+    private final BrowserContext sharedContext;
 
     private Chromium(Path program) {
         PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
@@ -42,6 +44,7 @@ final class Chromium implements AutoCloseable {
                         .setExecutablePath(program)
                         .setChromiumSandbox(!"root".equals(System.getProperty("user.name")))
                         .setArgs(QUIET));
+        sharedContext = newContext(new Browser.NewContextOptions());
     }
 
     static Optional<Path> find() {
@@ -66,6 +69,20 @@ final class Chromium implements AutoCloseable {
 
     Browser browser() {
         return browser;
+    }
+
+    /**
+     * Returns a context whose tabs share connections, because members throttle TLS handshakes. The tabs do not share a
+     * login, which is kept in session storage.
+     */
+    BrowserContext sharedContext() {
+        return sharedContext;
+    }
+
+    BrowserContext newContext(Browser.NewContextOptions options) {
+        BrowserContext context = browser.newContext(options.setIgnoreHTTPSErrors(true));
+        context.setDefaultTimeout(TIMEOUT_MILLIS);
+        return context;
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /** A cluster of three members, m0, m1 and m2, with the console enabled. */
@@ -26,7 +28,9 @@ final class Cluster implements AutoCloseable {
     private final List<NodeSpec> specs;
     private final List<Node> nodes = new ArrayList<>();
     private final String scheme;
-    private Function<Ports, ApiClient> clients = ApiClient::new;
+    private Function<Ports, ApiClient> clients = ports -> new ApiClient(ports, START);
+    /** The connection to the first member. It is reused, because members throttle TLS handshakes. */
+    private ApiClient first;
 
     private Cluster(Path directory, String scheme, Consumer<NodeSpec> settings) {
         this.scheme = scheme;
@@ -42,6 +46,7 @@ final class Cluster implements AutoCloseable {
                         .flag("--listen-client-urls", url(ports.get(i)))
                         .flag("--advertise-client-urls", url(ports.get(i)))
                         .flag("--metrics-key-prefixes", "10")
+                        .flag("--bcrypt-cost", "4")
                         .flag("--console", "true"))
                 .toList();
         specs.forEach(settings);
@@ -69,6 +74,7 @@ final class Cluster implements AutoCloseable {
     /** Sets the factory for API clients. */
     void reachBy(Function<Ports, ApiClient> newClients) {
         clients = newClients;
+        disconnect();
     }
 
     ApiClient client(int member) {
@@ -84,18 +90,38 @@ final class Cluster implements AutoCloseable {
         return nodes.get(member);
     }
 
-    /** Restarts a killed member. */
-    void restart(int member) {
-        Node node = specs.get(member).launch();
-        nodes.set(member, node);
-        node.awaitReady(START);
+    /** Restarts killed members. */
+    void restart(int... members) {
+        IntStream.of(members)
+                .forEach(member -> nodes.set(member, specs.get(member).launch()));
+        IntStream.of(members).forEach(member -> nodes.get(member).awaitReady(START));
     }
 
     /** Makes one call to the first member. */
     Message call(EtcdMethods method, Message request) {
-        try (ApiClient client = client(0)) {
-            return client.call(method, request, method.response().getClass());
+        if (first == null) {
+            first = client(0);
         }
+        return first.call(method, request, method.response().getClass());
+    }
+
+    private void disconnect() {
+        if (first != null) {
+            first.close();
+            first = null;
+        }
+    }
+
+    /** Puts the same value under many keys, in one transaction per 100 keys. */
+    void putAll(List<String> keys, String value) {
+        keys.stream().gather(Gatherers.windowFixed(100)).forEach(batch -> {
+            TxnRequest.Builder txn = TxnRequest.newBuilder();
+            batch.forEach(key -> txn.addSuccessBuilder()
+                    .getRequestPutBuilder()
+                    .setKey(ByteString.copyFromUtf8(key))
+                    .setValue(ByteString.copyFromUtf8(value)));
+            call(EtcdMethods.KV_TXN, txn.build());
+        });
     }
 
     void put(String key, ByteString value) {
@@ -114,6 +140,7 @@ final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
+        disconnect();
         nodes.forEach(Node::close);
     }
 }

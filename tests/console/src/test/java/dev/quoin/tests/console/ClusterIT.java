@@ -1,7 +1,6 @@
 package dev.quoin.tests.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import com.microsoft.playwright.Download;
@@ -23,13 +22,11 @@ import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.ApiStream;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -38,36 +35,23 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests the cluster overview, maintenance actions, and the pages for leases, locks and watches. */
 @ParameterizedClass
 @EnumSource(Access.class)
+@ExtendWith(Fixtures.class)
 class ClusterIT {
-    @TempDir
-    static Path directory;
-
     @Parameter
     Access access;
 
-    private static Chromium chromium;
     private static Cluster cluster;
     private BrowserSession session;
 
     @BeforeParameterizedClassInvocation
     static void start(Access access) throws IOException {
-        assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
-        chromium = Chromium.start();
-        cluster = access.start(directory);
+        cluster = Fixtures.cluster(access);
         cluster.put("/app/greeting", "hello");
-    }
-
-    @AfterParameterizedClassInvocation
-    static void stop() {
-        if (chromium != null) {
-            chromium.close();
-            cluster.close();
-        }
     }
 
     @BeforeEach
     void open() {
-        session = new BrowserSession(chromium, cluster.url(0)).open("cluster");
+        session = new BrowserSession(cluster.url(0)).open("cluster");
         access.enter(session);
     }
 
@@ -96,20 +80,26 @@ class ClusterIT {
     void reportsUnreachableMember() {
         session.awaitText("All 3 members are reachable.");
         cluster.node(2).kill();
-        session.awaitText("m2 is unreachable.");
-        session.awaitText("connection failed");
-        cluster.restart(2);
+        try {
+            session.awaitText("m2 is unreachable.");
+            session.awaitText("connection failed");
+        } finally {
+            cluster.restart(2);
+        }
         session.awaitText("All 3 members are reachable.");
     }
 
     @Test
     void reconnectsAfterMemberRestart() {
-        try (BrowserSession other = new BrowserSession(chromium, cluster.url(1)).open("cluster")) {
+        try (BrowserSession other = new BrowserSession(cluster.url(1)).open("cluster")) {
             access.enter(other);
             other.awaitText("All 3 members are reachable.");
             cluster.node(1).kill();
-            other.awaitText("This member is not responding.");
-            cluster.restart(1);
+            try {
+                other.awaitText("This member is not responding.");
+            } finally {
+                cluster.restart(1);
+            }
             other.awaitText("All 3 members are reachable.");
         }
     }
@@ -118,7 +108,7 @@ class ClusterIT {
     void transfersLeadership() {
         Locator button = session.page().getByText("Make leader").first();
         String name = String.valueOf(button.getAttribute("aria-label")).replaceAll("Make (m\\d) leader", "$1");
-        button.click();
+        session.button("Make " + name + " leader").click();
         session.confirm("Make leader");
         session.awaitAnnouncement(name + " is the leader.");
         session.awaitText(name + " is the leader.");
@@ -133,6 +123,14 @@ class ClusterIT {
                 .first()
                 .waitFor(new Locator.WaitForOptions().setTimeout(3 * Chromium.TIMEOUT_MILLIS));
         assertThat(session.page().locator(".plot canvas")).hasCount(2);
+        assertThat(session.page().locator(".charts"))
+                .hasJSProperty(
+                        "clientWidth", session.page().locator("quoin-cluster").evaluate("page => page.clientWidth"));
+        Object seconds = session.page()
+                .locator("quoin-chart")
+                .first()
+                .evaluate("({plot}) => Math.round(plot.scales.x.max - plot.scales.x.min)");
+        Assertions.assertThat(seconds).isEqualTo(600);
         session.page().getByText("As a table").first().click();
         session.awaitText("Deletions");
     }

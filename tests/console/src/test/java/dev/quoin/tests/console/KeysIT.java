@@ -1,7 +1,6 @@
 package dev.quoin.tests.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import com.microsoft.playwright.Browser;
@@ -13,17 +12,15 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -32,25 +29,23 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests searching, reading, comparing and editing keys. */
 @ParameterizedClass
 @EnumSource(Access.class)
+@ExtendWith(Fixtures.class)
 class KeysIT {
     private static final int EVENTS = 250;
-    private static final String MARKUP = "/app/<img src=x onerror=alert(1)>";
+    /** Matches the test password as text and in base64. */
+    private static final Pattern SECRET = Pattern.compile("hunter|aHVudGVy");
 
-    @TempDir
-    static Path directory;
+    private static final String MARKUP = "/app/<img src=x onerror=alert(1)>";
 
     @Parameter
     Access access;
 
-    private static Chromium chromium;
     private static Cluster cluster;
     private BrowserSession session;
 
     @BeforeParameterizedClassInvocation
     static void start(Access access) throws IOException {
-        assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
-        chromium = Chromium.start();
-        cluster = access.start(directory);
+        cluster = Fixtures.cluster(access);
         cluster.put("/app/config", "{\"limit\":9007199254740993,\"name\":\"first\"}");
         cluster.put("/app/config", "{\"limit\":9007199254740993,\"name\":\"second\"}");
         cluster.put("/app/greeting", "hello");
@@ -61,20 +56,16 @@ class KeysIT {
                 ByteString.copyFrom(new byte[] {0, 1, (byte) 0xfe}));
         cluster.put("/app/large", "x".repeat(1_500_000));
         cluster.put("/registry/pods/default/web", KubernetesObjects.pod("web"));
-        IntStream.range(0, EVENTS).forEach(i -> cluster.put("/registry/events/default/e%04d".formatted(i), "e"));
-    }
-
-    @AfterParameterizedClassInvocation
-    static void stop() {
-        if (chromium != null) {
-            chromium.close();
-            cluster.close();
-        }
+        cluster.putAll(
+                IntStream.range(0, EVENTS)
+                        .mapToObj("/registry/events/default/e%04d"::formatted)
+                        .toList(),
+                "e");
     }
 
     @BeforeEach
     void open() {
-        session = new BrowserSession(chromium, cluster.url(0)).open("keys");
+        session = new BrowserSession(cluster.url(0)).open("keys");
         access.enter(session);
     }
 
@@ -129,11 +120,12 @@ class KeysIT {
         session.item("pods/").click();
         session.item("default/").click();
         session.item("web").click();
-        assertThat(value()).containsText("\"kind\": \"Pod\"");
-        assertThat(value()).containsText("\"namespace\": \"default\"");
+        assertThat(value()).containsText("kind: Pod");
+        assertThat(value()).containsText("namespace: default");
+        assertThat(value()).containsText("spec: containers: - image: registry.example/main:1 name: main");
         session.page().getByLabel("Hex").check();
         assertThat(value()).containsText("6b 38 73 00");
-        session.open(address("/app/config"));
+        session.openKey("/app/config");
         assertThat(value()).containsText("\"limit\": 9007199254740993");
     }
 
@@ -153,6 +145,68 @@ class KeysIT {
     }
 
     @Test
+    void showsSimilarKeysDifferently() {
+        List<String> names = List.of(
+                "foo",
+                "foo ",
+                " foo",
+                "f  oo",
+                "f oo",
+                "foo\u00a0",
+                "foo\u2423",
+                "foo\n",
+                "foo\\n",
+                "\u00e9",
+                "e\u0301");
+        cluster.putAll(names.stream().map(name -> "/similar/" + name).toList(), "");
+        session.openKey("/similar/foo");
+        for (String shown : List.of(
+                "foo",
+                "foo\u2423",
+                "\u2423foo",
+                "f\u2423\u2423oo",
+                "f oo",
+                "foo\\u00a0",
+                "foo\\u2423",
+                "foo\\n",
+                "foo\\\\n",
+                "\u00e9",
+                "e\\u0301")) {
+            assertThat(session.item(shown)).hasCount(1);
+        }
+    }
+
+    @Test
+    void hidesSecretValuesUntilAsked() {
+        Locator shell = session.page().locator("quoin-shell");
+        String json = "{\"kind\":\"Secret\",\"apiVersion\":\"v1\",\"data\":{\"password\":\"aHVudGVy\"}}";
+        session.open("keys/folder/" + BrowserSession.encode("/registry/secrets/"));
+        session.button("Watch").click();
+        session.awaitText("Nothing has changed since revision");
+        cluster.put("/registry/secrets/db", KubernetesObjects.secret("db", "hunter1"));
+        cluster.put("/registry/secrets/db", KubernetesObjects.secret("db", "hunter2"));
+        cluster.put("/registry/secrets/json", json);
+        session.link("/registry/secrets/json").waitFor();
+        assertThat(shell).not().containsText(SECRET);
+
+        session.openKey("/registry/secrets/db");
+        assertThat(value()).containsText("password: (hidden)");
+        session.page()
+                .getByText("Versions", new Page.GetByTextOptions().setExact(true))
+                .click();
+        session.button("Compare secret values").waitFor();
+        assertThat(shell).not().containsText(SECRET);
+        session.button("Compare secret values").click();
+        assertThat(session.page().locator(".difference .removed")).containsText("aHVudGVyMQ==");
+        session.button("Show secret values").click();
+        assertThat(value()).containsText("password: aHVudGVyMg==");
+
+        session.openKey("/registry/secrets/json");
+        assertThat(value()).containsText("password: (hidden)");
+        assertThat(shell).not().containsText(SECRET);
+    }
+
+    @Test
     void searchFindsTextInValues() {
         session.button("Search").first().click();
         session.page().getByLabel("Prefix or range start").fill("/app/");
@@ -167,7 +221,7 @@ class KeysIT {
     @Test
     void showsConflictInsteadOfOverwriting() {
         cluster.put("/app/shared", "old");
-        session.open(address("/app/shared"));
+        session.openKey("/app/shared");
         session.button("Edit").click();
         editor().fill("mine");
         cluster.put("/app/shared", "theirs");
@@ -203,7 +257,7 @@ class KeysIT {
 
     @Test
     void comparesTwoVersions() {
-        session.open(address("/app/config"));
+        session.openKey("/app/config");
         session.page()
                 .getByText("Versions", new Page.GetByTextOptions().setExact(true))
                 .click();
@@ -228,7 +282,8 @@ class KeysIT {
     @Test
     void rejectsCrossOriginRequests() {
         String call = cluster.url(0) + "/console/call/etcdserverpb.KV/DeleteRange";
-        try (Page foreign = chromium.browser().newPage(new Browser.NewPageOptions().setIgnoreHTTPSErrors(true))) {
+        try (Page foreign =
+                Fixtures.chromium().browser().newPage(new Browser.NewPageOptions().setIgnoreHTTPSErrors(true))) {
             foreign.navigate(cluster.url(1) + "/health");
             Object answers = foreign.evaluate("""
                     async (address) => {
@@ -240,11 +295,6 @@ class KeysIT {
             Assertions.assertThat(answers).isEqualTo("refused opaque0");
         }
         Assertions.assertThat(read("/app/greeting")).isEqualTo("hello");
-    }
-
-    private static String address(String key) {
-        return "keys/key/"
-                + Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String read(String key) {

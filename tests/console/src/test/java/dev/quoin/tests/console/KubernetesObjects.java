@@ -26,6 +26,10 @@ final class KubernetesObjects {
                 message(1, text(holder)).concat(number(2, 15)).concat(message(4, now)));
     }
 
+    static ByteString secret(String name, String password) {
+        return object("v1", "Secret", name, message(1, text("password"), 2, text(password)));
+    }
+
     private static ByteString object(String version, String kind, String name, ByteString spec) {
         ByteString label = message(1, text("app"), 2, text(name));
         ByteString metadata = message(1, text(name), 3, text("default"), 11, label);

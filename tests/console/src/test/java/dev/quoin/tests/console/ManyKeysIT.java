@@ -1,7 +1,6 @@
 package dev.quoin.tests.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -18,12 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Browses a tree of {@code -Dquoin.console.keys} keys, and prints the time until it appears and the member's memory and
  * CPU use. With {@code -Dquoin.console.minutes}, also prints the CPU use while a page stays open.
  */
+@ExtendWith(Fixtures.class)
 class ManyKeysIT {
     private static final int KEYS = Integer.getInteger("quoin.console.keys", 20_000);
     private static final int MINUTES = Integer.getInteger("quoin.console.minutes", 0);
@@ -35,16 +36,13 @@ class ManyKeysIT {
 
     @Test
     void loadsTreeInPages() throws IOException {
-        assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
         NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("node"))
                 .flag("--console", "true");
-        try (Chromium chromium = Chromium.start();
-                Node node = spec.launch()) {
+        try (Node node = spec.launch()) {
             node.awaitReady();
             fill(node);
             say(node, "filled with " + KEYS + " keys");
-            try (BrowserSession session =
-                    new BrowserSession(chromium, node.ports().clientUrl())) {
+            try (BrowserSession session = new BrowserSession(node.ports().clientUrl())) {
                 long begin = System.nanoTime();
                 session.open("keys");
                 session.item("/folder-000/").waitFor();

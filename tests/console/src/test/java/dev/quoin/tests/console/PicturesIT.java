@@ -1,7 +1,6 @@
 package dev.quoin.tests.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import com.microsoft.playwright.Browser;
@@ -12,55 +11,39 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Saves screenshots of every page to {@code target/pictures}, in light and dark mode and at two widths, and checks that
- * no page overflows its window. {@code -Dquoin.page.write=true} updates the README's screenshot.
+ * no page overflows its window.
  */
+@ExtendWith(Fixtures.class)
 class PicturesIT {
     private static final Path PICTURES = Path.of("target/pictures");
     private static final Map<String, int[]> SIZES =
             Map.of("wide", new int[] {1280, 900}, "narrow", new int[] {360, 740});
 
-    @TempDir
-    Path directory;
-
     @Test
     void everyPageFitsItsWindow() throws IOException {
-        assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
-        try (Chromium chromium = Chromium.start();
-                Cluster cluster = Cluster.start(directory)) {
-            fill(cluster);
-            for (ColorScheme scheme : new ColorScheme[] {ColorScheme.LIGHT, ColorScheme.DARK}) {
-                SIZES.forEach((size, pixels) -> {
-                    Browser.NewContextOptions options = new Browser.NewContextOptions()
-                            .setColorScheme(scheme)
-                            .setViewportSize(pixels[0], pixels[1]);
-                    try (BrowserSession session = new BrowserSession(chromium, cluster.url(0), options)) {
-                        pages().forEach((name, seen) -> {
-                            session.open(name);
-                            session.awaitText(seen);
-                            take(session.page(), name, scheme, size);
-                        });
-                    }
-                });
-            }
-        }
-        if (Boolean.getBoolean("quoin.page.write")) {
-            Files.copy(
-                    PICTURES.resolve("keys-key-light-wide.png"),
-                    Path.of("../../docs/console.png"),
-                    StandardCopyOption.REPLACE_EXISTING);
+        Cluster cluster = Fixtures.cluster(Access.OPEN);
+        fill(cluster);
+        for (ColorScheme scheme : new ColorScheme[] {ColorScheme.LIGHT, ColorScheme.DARK}) {
+            SIZES.forEach((size, pixels) -> {
+                Browser.NewContextOptions options =
+                        new Browser.NewContextOptions().setColorScheme(scheme).setViewportSize(pixels[0], pixels[1]);
+                try (BrowserSession session = new BrowserSession(cluster.url(0), options)) {
+                    pages().forEach((name, seen) -> {
+                        session.open(name);
+                        session.awaitText(seen);
+                        take(session.page(), name, scheme, size);
+                    });
+                }
+            });
         }
     }
 
@@ -69,10 +52,10 @@ class PicturesIT {
         Map<String, String> pages = new LinkedHashMap<>();
         pages.put("cluster", "members are reachable");
         pages.put("keys", "/registry/");
-        pages.put("keys/key/" + address("/registry/pods/default/web"), "\"kind\": \"Pod\"");
-        pages.put("keys/folder/" + address("/app/"), "20 keys");
-        pages.put("leases", "lease");
-        pages.put("locks", "/locks/backup");
+        pages.put("keys/key/" + BrowserSession.encode("/registry/pods/default/web"), "kind: Pod");
+        pages.put("keys/folder/" + BrowserSession.encode("/services/"), "20 keys");
+        pages.put("leases", "Granted TTL");
+        pages.put("locks", "/locks/report");
         pages.put("watches", "No watches on this member.");
         pages.put("users", "every client has full access");
         return pages;
@@ -90,7 +73,7 @@ class PicturesIT {
 
     private static void fill(Cluster cluster) {
         for (int i = 0; i < 20; i++) {
-            cluster.put("/app/settings/" + i, "{\"limit\": " + i + "}");
+            cluster.put("/services/settings/" + i, "{\"limit\": " + i + "}");
             cluster.put("/registry/pods/default/web-" + i, KubernetesObjects.pod("web-" + i));
         }
         cluster.put("/registry/pods/default/web", KubernetesObjects.pod("web"));
@@ -102,12 +85,8 @@ class PicturesIT {
         cluster.call(
                 EtcdMethods.LOCK_LOCK,
                 LockRequest.newBuilder()
-                        .setName(ByteString.copyFromUtf8("/locks/backup"))
+                        .setName(ByteString.copyFromUtf8("/locks/report"))
                         .setLease(lease)
                         .build());
-    }
-
-    private static String address(String key) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(StandardCharsets.UTF_8));
     }
 }

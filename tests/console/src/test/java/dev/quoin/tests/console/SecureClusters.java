@@ -33,9 +33,12 @@ final class SecureClusters {
             SslContext tls = GrpcSslContexts.forClient()
                     .trustManager(authority.certificate())
                     .build();
+            // A simple token survives a restart only if the member happens to replay the login, so use signed tokens.
+            Path secret = Files.writeString(directory.resolve("jwt.key"), "k".repeat(64));
             Cluster cluster = Cluster.secure(
                     directory,
                     spec -> spec.flag("--cert-file", directory + "/member.crt")
+                            .flag("--auth-token", "jwt,sign-method=HS256,ttl=1h,priv-key=" + secret)
                             .flag("--key-file", directory + "/member.key")
                             .flag("--peer-cert-file", directory + "/member.crt")
                             .flag("--peer-key-file", directory + "/member.key")

@@ -1,7 +1,6 @@
 package dev.quoin.tests.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.protocol.auth.Permission;
@@ -17,21 +16,20 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests logging in, and that users see only the keys and actions that they have permission for. */
+@ExtendWith(Fixtures.class)
 class UsersIT {
     @TempDir
     static Path directory;
 
-    private static Chromium chromium;
     private static Cluster cluster;
     private BrowserSession session;
 
     @BeforeAll
     static void start() {
-        assumeTrue(Chromium.find().isPresent(), Chromium.MISSING);
-        chromium = Chromium.start();
         cluster = Cluster.start(directory);
         cluster.put("/app/greeting", "hello");
         cluster.put("/secret/plan", "unseen");
@@ -74,15 +72,14 @@ class UsersIT {
 
     @AfterAll
     static void stop() {
-        if (chromium != null) {
-            chromium.close();
+        if (cluster != null) {
             cluster.close();
         }
     }
 
     @BeforeEach
     void open() {
-        session = new BrowserSession(chromium, cluster.url(0)).open("cluster");
+        session = new BrowserSession(cluster.url(0)).open("cluster");
     }
 
     @AfterEach

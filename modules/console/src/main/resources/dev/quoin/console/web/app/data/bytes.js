@@ -6,6 +6,10 @@ const encoder = new TextEncoder();
 // Characters that are invisible or reorder text: control characters, bidirectional marks and zero-width characters.
 const HIDDEN = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u00ad\u061c\u115f\u180e\u200b-\u200f\u2028-\u202f\u2060-\u206f\ufeff\ufff9-\ufffb]/g;
 
+// In a name, also every other character that is blank or could be mistaken for one of the escapes.
+const AMBIGUOUS = /(?! )[\p{Cc}\p{Z}\p{Default_Ignorable_Code_Point}\u2423\u2800\\]/gu;
+const SHORT_ESCAPES = new Map([["\n", "\\n"], ["\t", "\\t"], ["\\", "\\\\"]]);
+
 /** @param {string} text */
 export const fromText = (text) => encoder.encode(text);
 
@@ -24,34 +28,49 @@ export function asText(bytes) {
  * @param {Uint8Array} bytes
  */
 export function visible(bytes) {
-  const text = asText(bytes);
-  return escaped(text ?? mixed(bytes));
+  return withInvalidBytes(bytes, escaped);
 }
 
 /** @param {string} text */
-export function escaped(text) {
-  return text.replace(HIDDEN, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, "0")}`);
+export const escaped = (text) => text.replace(HIDDEN, unicodeEscape);
+
+/** @param {string} character */
+function unicodeEscape(character) {
+  const digits = (character.codePointAt(0) ?? 0).toString(16);
+  return digits.length > 4 ? `\\u{${digits}}` : `\\u${digits.padStart(4, "0")}`;
 }
 
-/** Formats a key on one line. @param {Uint8Array} key */
-export function name(key) {
-  return visible(key).replace(/[\n\t]/g, (one) => (one === "\n" ? "\\n" : "\\t"));
+/** Formats a key on one line, with its blank and invisible characters made visible. @param {Uint8Array} key */
+export const name = (key) => withInvalidBytes(key, label);
+
+/** Formats a name that is already text, such as a user name, in the same way as a key. @param {string} text */
+export function label(text) {
+  const shown = escaped(text.replace(AMBIGUOUS, (one) => SHORT_ESCAPES.get(one) ?? unicodeEscape(one)));
+  // A browser shows only single spaces between words. A decomposed accent looks the same as a composed one.
+  const spaced = shown.replace(/ {2,}|(?<=^|\/) | (?=\/|$)/g, (spaces) => "\u2423".repeat(spaces.length));
+  return text === text.normalize() ? spaced : spaced.replace(/\p{M}/gu, unicodeEscape);
 }
 
-/** @param {Uint8Array} bytes */
-function mixed(bytes) {
+/**
+ * Formats the valid UTF-8 with a function, and every other byte as an escape.
+ *
+ * @param {Uint8Array} bytes @param {(text: string) => string} format
+ */
+function withInvalidBytes(bytes, format) {
+  const whole = asText(bytes);
+  if (whole !== null) return format(whole);
   let text = "";
   let from = 0;
   for (let at = 0; at < bytes.length; ) {
     const length = sequence(bytes, at);
     if (length === 0) {
-      text += strict.decode(bytes.subarray(from, at)) + `\\x${bytes[at].toString(16).padStart(2, "0")}`;
+      text += format(strict.decode(bytes.subarray(from, at))) + `\\x${bytes[at].toString(16).padStart(2, "0")}`;
       from = ++at;
     } else {
       at += length;
     }
   }
-  return text + strict.decode(bytes.subarray(from));
+  return text + format(strict.decode(bytes.subarray(from)));
 }
 
 /**

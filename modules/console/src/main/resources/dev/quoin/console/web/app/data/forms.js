@@ -1,6 +1,7 @@
 import { asText, escaped, hexDump, toBase64, visible } from "./bytes.js";
 import { laidOut } from "./json.js";
 import { kubernetes } from "./kubernetes.js";
+import { yaml } from "./yaml.js";
 
 /**
  * The display formats of a value. Each returns text, or null if it does not apply to the value.
@@ -10,13 +11,21 @@ import { kubernetes } from "./kubernetes.js";
 const FORMS = [
   { id: "text", title: "Text", show: visible },
   { id: "json", title: "JSON", show: (value) => escapedOr(laidOut(asText(value) ?? "")) },
-  { id: "kubernetes", title: "Kubernetes", show: (value) => escapedOr(JSON.stringify(kubernetes(value), null, 2), "null") },
+  { id: "kubernetes", title: "Kubernetes", show: (value) => escapedOr(withoutManagedFields(kubernetes(value))) },
+  { id: "managed", title: "With managed fields", show: (value) => escapedOr(withManagedFields(kubernetes(value))) },
   { id: "hex", title: "Hex", show: (value) => hexDump(value) },
   { id: "base64", title: "Base64", show: (value) => toBase64(value).replace(/.{76}/g, "$&\n") },
 ];
 
-/** @param {string | null} text @param {string} [none] */
-const escapedOr = (text, none) => (text === null || text === none ? null : escaped(text));
+/** @param {string | null} text */
+const escapedOr = (text) => (text === null ? null : escaped(text));
+
+/** Omits the managed fields, as kubectl does by default. @param {any} object */
+const withoutManagedFields = (object) =>
+  object && yaml({ ...object, metadata: object.metadata && { ...object.metadata, managedFields: undefined } });
+
+/** @param {any} object */
+const withManagedFields = (object) => (object?.metadata?.managedFields ? yaml(object) : null);
 
 /** Returns the most informative format for a value. @param {Uint8Array} value */
 export function best(value) {

@@ -1,6 +1,6 @@
 import { call } from "../wire/call.js";
 import { asText, fromText } from "./bytes.js";
-import { kubernetes } from "./kubernetes.js";
+import { kubernetes, loadSchemaFor } from "./kubernetes.js";
 import { hex } from "./members.js";
 import { startingWith } from "./range.js";
 
@@ -65,16 +65,22 @@ export async function contests(leases) {
   return (await Promise.all(found)).filter((contest) => contest.contenders.length);
 }
 
-/** @typedef {{name: string, holder: string, renewed: string, seconds: number}} Seat */
+/** @typedef {{name: string, holder: string, renewed: string}} Seat */
 
 /** Returns the Lease objects that Kubernetes components use for leader election. @returns {Promise<Seat[]>} */
 export async function kubernetesSeats() {
-  const { kvs } = await call("range", { ...startingWith(fromText("/registry/leases/")), limit: MOST_OBJECTS });
+  // Skip the heartbeats of nodes, which would fill the list in a large cluster.
+  const all = startingWith(fromText("/registry/leases/"));
+  const nodes = startingWith(fromText("/registry/leases/kube-node-lease/"));
+  const ranges = [{ key: all.key, rangeEnd: nodes.key }, { key: nodes.rangeEnd, rangeEnd: all.rangeEnd }];
+  const responses = await Promise.all(ranges.map((range) => call("range", { ...range, limit: MOST_OBJECTS })));
+  const kvs = responses.flatMap((response) => response.kvs).slice(0, MOST_OBJECTS);
+  await loadSchemaFor(kvs);
   return kvs.flatMap((/** @type {any} */ kv) => {
     const object = kubernetes(kv.value);
     const spec = object?.spec;
     if (!spec?.holderIdentity) return [];
-    const { namespace = "", name = "" } = object.metadata;
-    return [{ name: `${namespace}/${name}`, holder: spec.holderIdentity, renewed: spec.renewTime ?? "", seconds: spec.leaseDurationSeconds ?? 0 }];
+    const { namespace = "", name = "" } = object.metadata ?? {};
+    return [{ name: `${namespace}/${name}`, holder: spec.holderIdentity, renewed: spec.renewTime ?? "" }];
   });
 }

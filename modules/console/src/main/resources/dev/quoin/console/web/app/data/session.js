@@ -29,6 +29,9 @@ function stored() {
   }
 }
 
+/** Returns true if the member rejected a request. An outage must not end the session. @param {unknown} error */
+const isRejection = (error) => error instanceof Refusal && !["SILENT", "UNAVAILABLE", "DEADLINE_EXCEEDED"].includes(error.code);
+
 /** Identifies the current user. Returns false if a login is required. @returns {Promise<boolean>} */
 export async function recognise() {
   const { name = "", token = "" } = stored();
@@ -37,7 +40,7 @@ export async function recognise() {
   try {
     ({ enabled } = await call("authStatus"));
   } catch (error) {
-    if (!token || !(error instanceof Refusal) || error.code === "SILENT") throw error;
+    if (!token || !isRejection(error)) throw error;
     // The token has expired. Retry without it, because the auth status needs no authentication.
     logOut();
     return recognise();
@@ -53,7 +56,7 @@ export async function recognise() {
   try {
     session = await permitted(user, token ? (name ? "password" : "token") : by === "certificate" ? by : "token");
   } catch (error) {
-    if (!(error instanceof Refusal) || error.code === "SILENT") throw error;
+    if (!isRejection(error)) throw error;
     if (token) logOut();
     return false;
   }

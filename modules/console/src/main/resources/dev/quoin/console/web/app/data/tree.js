@@ -1,6 +1,6 @@
 import { call } from "../wire/call.js";
 import { session } from "./session.js";
-import { beginsWith, common, compare, isOpen, next, prefixEnd, startingWith } from "./range.js";
+import { beginsWith, common, compare, equal, isOpen, next, prefixEnd, startingWith } from "./range.js";
 
 /** @file The key tree, in which slashes separate folders. */
 
@@ -13,7 +13,7 @@ const NOTHING = new Uint8Array();
  * A folder or a key. A folder's key ends with a slash, and its range is limited to the keys that the user may read.
  *
  * @typedef {{folder: boolean, key: Uint8Array, range: import("./range.js").Range, depth: number, open: boolean,
- *   below: Node[], rest: Uint8Array | null}} Node
+ *   below: Node[], rest: Uint8Array | null, loading?: Promise<void>}} Node
  *   depth: the length of the parent folders' prefix; rest: the first key of the next page, or null
  */
 
@@ -30,11 +30,25 @@ export function roots() {
 
 /**
  * Loads the next page of a folder's children. A subfolder costs at most one request regardless of its size, because the
- * next request starts after it. A tree with a million keys therefore opens without loading them all.
+ * next request starts after it. A tree with a million keys therefore opens without loading them all. Concurrent
+ * calls share one load, because each would otherwise add the same children.
  *
  * @param {Node} folder
  */
-export async function more(folder) {
+export function more(folder) {
+  return (folder.loading ??= loadPage(folder).finally(() => delete folder.loading));
+}
+
+/** Loads a folder's first page again. Children that still exist keep their state. @param {Node} folder */
+export async function reload(folder) {
+  const fresh = node(true, folder.key, folder.range, folder.depth);
+  await loadPage(fresh);
+  folder.below = fresh.below.map((child) => folder.below.find((old) => equal(old.key, child.key)) ?? child);
+  folder.rest = fresh.rest;
+}
+
+/** @param {Node} folder */
+async function loadPage(folder) {
   const { range, below } = folder;
   // A permitted range need not be aligned with a slash. In that case, show the full names of its folders.
   const whole = folder.key.at(-1) !== SLASH || isOpen(range.rangeEnd) || compare(range.rangeEnd, prefixEnd(folder.key)) > 0;

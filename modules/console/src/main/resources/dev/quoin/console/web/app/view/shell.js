@@ -93,7 +93,13 @@ class Shell extends Part {
   /** @param {typeof PAGES[number]} page @param {string} rest */
   content(page, rest) {
     if (this.state === "known") return page.show(rest);
-    if (this.state === "starting") return html`<p class="waiting">Checking your session</p>${this.trouble}`;
+    if (this.state === "starting") {
+      // Checking the session needs a quorum. The Cluster page does not, and shows which members are down.
+      return this.problem && !this.silent
+        ? html`<p class="problem" role="alert">Cannot check your session (${this.problem}). Only this page is available until the cluster responds.</p>
+            <quoin-cluster></quoin-cluster>`
+        : html`<p class="waiting">Checking your session</p>${this.trouble}`;
+    }
     return html`<quoin-login .ended=${this.ended} @entered=${() => this.start(false)}></quoin-login>`;
   }
 

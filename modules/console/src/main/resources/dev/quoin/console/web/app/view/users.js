@@ -1,3 +1,4 @@
+import { label } from "../data/bytes.js";
 import { session } from "../data/session.js";
 import { call } from "../wire/call.js";
 import { range } from "./holders/watches.js";
@@ -29,19 +30,18 @@ class Users extends Part {
       <h1 tabindex="-1">Users and roles</h1>
       ${this.trouble}
       ${session.usersOn ? nothing : html`<p>Authentication is disabled: every client has full access.</p>`}
-      ${users
+      ${users?.length
         ? html`<table>
             <caption>Users</caption>
             <thead><tr><th scope="col">User</th><th scope="col">Roles</th></tr></thead>
-            <tbody>${users.map((user) => html`<tr><th scope="row">${user.name}</th><td>${user.roles.join(", ") || "none"}</td></tr>`)}</tbody>
+            <tbody>${users.map((user) => html`<tr><th scope="row">${label(user.name)}</th><td>${user.roles.map(label).join(", ") || "none"}</td></tr>`)}</tbody>
           </table>`
-        : html`<p class="waiting">Loading users</p>`}
-      ${users && !users.length ? html`<p>There are no users.</p>` : nothing}
+        : html`<p class=${users ? "" : "waiting"}>${users ? "There are no users." : "Loading users"}</p>`}
       ${roles.length
         ? html`<table>
             <caption>Roles</caption>
             <thead><tr><th scope="col">Role</th><th scope="col">Permissions</th></tr></thead>
-            <tbody>${roles.map((role) => html`<tr><th scope="row">${role.name}</th><td>${this.rights(role)}</td></tr>`)}</tbody>
+            <tbody>${roles.map((role) => html`<tr><th scope="row">${label(role.name)}</th><td>${this.rights(role)}</td></tr>`)}</tbody>
           </table>`
         : nothing}
     `;

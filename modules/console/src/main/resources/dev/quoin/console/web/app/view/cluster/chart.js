@@ -3,7 +3,11 @@ import { about } from "../format.js";
 import { Part, define, html } from "../part.js";
 
 const HEIGHT = 180;
+const WINDOW_SECONDS = 600;
 const COLOURS = ["--line-1", "--line-2", "--line-3"];
+
+/** @param {number} seconds */
+const clock = (seconds) => new Date(seconds * 1000).toISOString().slice(11, 16);
 
 /**
  * @typedef {{title: string, unit: string, times: number[], lines: {name: string, values: (number | null)[]}[]}} Data
@@ -39,7 +43,7 @@ class Chart extends Part {
 
   draw() {
     const { title, unit, times, lines } = this.shown;
-    const last = (/** @type {(number | null)[]} */ values) => `${about(values.at(-1) ?? 0)} ${unit}`.trim();
+    const last = (/** @type {(number | null)[]} */ values) => (values.at(-1) === null ? "-" : `${about(values.at(-1) ?? 0)} ${unit}`.trim());
     return html`
       <figure>
         <figcaption>
@@ -89,9 +93,17 @@ class Chart extends Part {
         legend: { show: false },
         tzDate: (/** @type {number} */ seconds) => uPlot.tzDate(new Date(seconds * 1000), "Etc/UTC"),
         cursor: { drag: { x: false, y: false } },
-        scales: { y: { range: (/** @type {any} */ _, /** @type {number} */ least, /** @type {number} */ most) => [0, Math.max(most, 1) * 1.1] } },
-        axes: [axis, { ...axis, size: 48 }],
-        series: [{}, ...this.shown.lines.map((_, at) => ({ stroke: colour(COLOURS[at]), width: 1.5 }))],
+        padding: [8, 20, 0, 0],
+        scales: {
+          x: { range: (/** @type {any} */ plot) => [plot.data[0].at(-1) - WINDOW_SECONDS, plot.data[0].at(-1)] },
+          y: { range: (/** @type {any} */ _, /** @type {number} */ least, /** @type {number} */ most) => [0, Math.max(most, 1) * 1.1] },
+        },
+        axes: [
+          { ...axis, size: 30, incrs: [60, 120, 300], values: (/** @type {any} */ _, /** @type {number[]} */ ticks) => ticks.map(clock) },
+          { ...axis, size: 56 },
+        ],
+        // A sample without neighbors has no line, so samples are also drawn as points.
+        series: [{}, ...this.shown.lines.map((_, at) => ({ stroke: colour(COLOURS[at]), width: 1.5, points: { show: true, size: 4, fill: colour(COLOURS[at]) } }))],
       },
       data,
       place,

@@ -42,7 +42,7 @@ class Load extends Part {
     return html`
       <section>
         <div class="title">
-          <h2>Last 10 minutes</h2>
+          <h2>Last 10 minutes (UTC)</h2>
           ${members.length > 1
             ? html`<label>Member
                 <select @change=${(/** @type {Event} */ event) => this.choose(event)}>

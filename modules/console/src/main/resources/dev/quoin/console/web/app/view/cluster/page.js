@@ -17,15 +17,24 @@ class Cluster extends Part {
   now = null;
   /** @type {{memberId: bigint, alarm: number}[]} */
   alarms = [];
+  alarmError = "";
+  /** @type {Promise<unknown> | null} */
+  listingAlarms = null;
 
   begin() {
     this.repeat(SECONDS, () => this.look());
   }
 
   async look() {
-    const [now, { alarms }] = await Promise.all([cluster(), call("alarm")]);
-    this.now = now;
-    this.alarms = alarms;
+    // Listing alarms needs a quorum. The members must be shown without one, when they matter most.
+    this.listingAlarms ??= call("alarm")
+      .then(({ alarms }) => Object.assign(this, { alarms, alarmError: "" }))
+      .catch((error) => (this.alarmError = `Cannot list the alarms: ${error.message}`))
+      .finally(() => {
+        this.listingAlarms = null;
+        this.redraw();
+      });
+    this.now = await cluster();
   }
 
   draw() {
@@ -41,6 +50,7 @@ class Cluster extends Part {
     const again = () => this.attempt(() => this.look());
     return html`
       ${this.summary(now)}
+      ${this.alarmError ? html`<p class="problem">${this.alarmError}</p>` : nothing}
       <quoin-alarms .alarms=${this.alarms} .members=${now.members} @changed=${again}></quoin-alarms>
       <quoin-members .cluster=${now} @changed=${again}></quoin-members>
       ${this.election(now)}

@@ -1,5 +1,5 @@
 import { stream } from "../../wire/call.js";
-import { name } from "../../data/bytes.js";
+import { label, name } from "../../data/bytes.js";
 import { startingWith } from "../../data/range.js";
 import { about } from "../format.js";
 import { Part, define, html, nothing } from "../part.js";
@@ -20,7 +20,7 @@ class Prefixes extends Part {
     const { members } = /** @type {{members: import("../../data/members.js").Member[]}} */ (/** @type {unknown} */ (this));
     const requests = new Map();
     for (const { prefixes } of members) {
-      for (const one of prefixes) requests.set(one.prefix, (requests.get(one.prefix) ?? 0) + one.requests);
+      for (const one of prefixes) requests.set(label(one.prefix), (requests.get(label(one.prefix)) ?? 0) + one.requests);
     }
     return html`
       <section>

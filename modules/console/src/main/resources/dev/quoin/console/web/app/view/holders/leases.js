@@ -56,7 +56,7 @@ class Leases extends Part {
         <td class="number">${duration(lease.ttl)}</td>
         <td class="number">${duration(lease.granted)}</td>
         <td>
-          ${lease.keys.slice(0, KEYS).map((key) => html`<a class="key" href=${at("key", key)}>${name(key)}</a> `)}
+          ${lease.keys.slice(0, KEYS).map((key) => html`<div><a class="key" href=${at("key", key)}>${name(key)}</a></div>`)}
           ${lease.keys.length > KEYS ? `and ${counted(lease.keys.length - KEYS, "other")}` : lease.keys.length ? "" : "none"}
         </td>
         <td><button class="plain" aria-label="Revoke lease ${hex(lease.id)}" @click=${() => this.revoke(lease)}>Revoke</button></td>

@@ -1,4 +1,4 @@
-import { visible } from "../../data/bytes.js";
+import { label, visible } from "../../data/bytes.js";
 import { MOST_LEASES, contests, kubernetesSeats, leaseIds, leases } from "../../data/holders.js";
 import { hex } from "../../data/members.js";
 import { counted, distance, duration, number } from "../format.js";
@@ -39,7 +39,7 @@ class Locks extends Part {
     return html`<div class="wide"><table>
       <thead><tr><th scope="col">Name</th><th scope="col">Held by lease</th><th scope="col">Value</th><th scope="col" class="number">Remaining TTL</th><th scope="col" class="number">Waiting</th></tr></thead>
       <tbody>${contests.map(({ name, contenders: [holder, ...others] }) => html`<tr>
-        <th scope="row" class="key">${name}</th>
+        <th scope="row" class="key">${label(name)}</th>
         <td><a class="key" href=${at("key", holder.key)}>${hex(holder.lease)}</a></td>
         <td>${visible(holder.value.subarray(0, 200))}</td>
         <td class="number">${duration(holder.ttl)}</td>
@@ -54,7 +54,7 @@ class Locks extends Part {
       <div class="wide"><table>
         <thead><tr><th scope="col">Lease</th><th scope="col">Holder</th><th scope="col">Renewed</th></tr></thead>
         <tbody>${this.seats.map((seat) => html`<tr>
-          <th scope="row">${seat.name}</th><td>${seat.holder}</td><td>${seat.renewed ? distance(new Date(seat.renewed)) : "-"}</td>
+          <th scope="row">${label(seat.name)}</th><td>${label(seat.holder)}</td><td>${seat.renewed ? distance(new Date(seat.renewed)) : "-"}</td>
         </tr>`)}</tbody>
       </table></div>
     `;

@@ -1,4 +1,4 @@
-import { name } from "../../data/bytes.js";
+import { label, name } from "../../data/bytes.js";
 import { hex } from "../../data/members.js";
 import { equal, isOpen, prefixEnd } from "../../data/range.js";
 import { call } from "../../wire/call.js";
@@ -17,6 +17,7 @@ class Watches extends Part {
   begin() {
     this.repeat(SECONDS, async () => {
       const { header, members } = await call("members");
+      members.sort((/** @type {any} */ one, /** @type {any} */ other) => one.name.localeCompare(other.name, undefined, { numeric: true }));
       this.members = await Promise.all(members.map(async (/** @type {{id: bigint, name: string}} */ member) => {
         const path = member.id === header.memberId ? undefined : `member/${hex(member.id)}/watches`;
         try {
@@ -50,7 +51,7 @@ class Watches extends Part {
     return html`<div class="wide"><table>
       <thead><tr><th scope="col">Client</th><th scope="col">User</th><th scope="col">Keys</th><th scope="col">State</th></tr></thead>
       <tbody>${watches.map((watch) => html`<tr>
-        <td class="key">${watch.client}</td><td>${watch.user || "-"}</td><td class="key">${range(watch)}</td>
+        <td class="key">${watch.client}</td><td>${label(watch.user) || "-"}</td><td class="key">${range(watch)}</td>
         <td>${watch.behind ? html`<span class="state bad">behind</span> from revision ${number(watch.nextRevision)}` : "up to date"}</td>
       </tr>`)}</tbody>
     </table></div>`;

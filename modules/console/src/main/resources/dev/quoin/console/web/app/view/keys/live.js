@@ -1,5 +1,7 @@
-import { name, visible } from "../../data/bytes.js";
+import { escaped, name, visible } from "../../data/bytes.js";
+import { kubernetesKind } from "../../data/kubernetes.js";
 import { startingWith } from "../../data/range.js";
+import { isSecret } from "../../data/secrets.js";
 import { Refusal, stream } from "../../wire/call.js";
 import { number } from "../format.js";
 import { Part, define, html, nothing } from "../part.js";
@@ -9,9 +11,15 @@ const MOST = 200;
 const DELETE = 1;
 const AGAIN_MILLIS = 1000;
 
+/** Adds the kind of a Kubernetes object, or the start of any other value. @param {{type: number, kv: any}} event */
+function summarized(event) {
+  const { value } = event.kv;
+  return { ...event, summary: isSecret(value) ? "Secret" : escaped(kubernetesKind(value)) || visible(value.subarray(0, 120)) };
+}
+
 /** Shows live changes, newest first. After a disconnect it resumes from the next revision, so no event is lost. */
 class Live extends Part {
-  /** @type {{type: number, kv: any}[]} */
+  /** @type {{type: number, kv: any, summary: string}[]} */
   events = [];
   /** The revision to resume from, or 0 until the watch is created. */
   next = 0;
@@ -39,7 +47,7 @@ class Live extends Part {
         throw new Refusal("CANCELLED", cancelReason || "changes were missed: they were compacted");
       }
       this.next = Math.max(this.next, created && !this.next ? header.revision + 1 : 0, ...events.map((/** @type {any} */ one) => one.kv.modRevision + 1));
-      this.events = [...events.reverse(), ...this.events].slice(0, MOST);
+      this.events = [...events.slice(-MOST).reverse().map(summarized), ...this.events].slice(0, MOST);
       this.problem = "";
       if (!this.paused) this.redraw();
     }
@@ -54,11 +62,11 @@ class Live extends Part {
         </p>
         ${this.trouble}
         <ol class="events" role="log" aria-live="off" aria-label="Changes, the newest first">
-          ${this.events.map(({ type, kv }) => html`<li>
+          ${this.events.map(({ type, kv, summary }) => html`<li>
             <span class="number">${number(kv.modRevision)}</span>
             <span class="state ${type === DELETE ? "bad" : "good"}">${type === DELETE ? "deleted" : kv.version === 1 ? "created" : "put"}</span>
             <a class="key" href=${at("key", kv.key)}>${name(kv.key)}</a>
-            <span class="glance">${visible(kv.value.subarray(0, 120))}</span>
+            <span class="glance">${summary}</span>
           </li>`)}
         </ol>
       </section>

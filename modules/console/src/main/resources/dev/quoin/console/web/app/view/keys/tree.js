@@ -1,6 +1,6 @@
 import { name } from "../../data/bytes.js";
-import { equal } from "../../data/range.js";
-import { more, roots } from "../../data/tree.js";
+import { beginsWith, equal } from "../../data/range.js";
+import { more, reload, roots } from "../../data/tree.js";
 import { Part, define, html, nothing } from "../part.js";
 import { at } from "./address.js";
 
@@ -15,10 +15,32 @@ class Tree extends Part {
   roots = [];
   /** The index of the row with keyboard focus. */
   active = 0;
+  /** True if the next render must scroll to the selected key. */
+  scrollPending = false;
 
   begin() {
     this.roots = roots();
     if (this.roots.length === 1 && this.roots[0].folder) this.open(this.roots[0]);
+    this.changed();
+  }
+
+  /** Opens the folders above the selected key, as far as their loaded pages contain it. */
+  async changed() {
+    const { chosen } = /** @type {any} */ (this);
+    const above = (/** @type {Node} */ node) => node.folder && node.key.length < chosen.length && beginsWith(chosen, node.key);
+    for (let node = this.roots.find(above); node && chosen === /** @type {any} */ (this).chosen; node = node.below.find(above)) {
+      await this.open(node);
+      const folder = node;
+      // The key may have been created after the folder was loaded.
+      if (!folder.rest && !folder.below.some((one) => above(one) || equal(one.key, chosen))) await this.attempt(() => reload(folder));
+    }
+    this.scrollPending = true;
+    this.redraw();
+  }
+
+  drawn() {
+    if (this.scrollPending) this.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: "nearest" });
+    this.scrollPending = false;
   }
 
   /** Returns the visible rows from top to bottom. @returns {Row[]} */
@@ -29,7 +51,7 @@ class Tree extends Part {
       rows.push({ node, level, next: false });
       if (!node.open) return;
       for (const one of node.below) add(one, level + 1);
-      if (node.rest) rows.push({ node, level: level + 1, next: true });
+      if (node.rest && node.below.length) rows.push({ node, level: level + 1, next: true });
     };
     for (const root of this.roots) add(root, 1);
     return rows;

@@ -1,8 +1,11 @@
-import { name } from "../../data/bytes.js";
+import { escaped, name } from "../../data/bytes.js";
 import { remove } from "../../data/change.js";
 import { best, formsOf, inForm } from "../../data/forms.js";
+import { loadSchemaFor } from "../../data/kubernetes.js";
 import { hex } from "../../data/members.js";
+import { isSecret, masked } from "../../data/secrets.js";
 import { may } from "../../data/session.js";
+import { yaml } from "../../data/yaml.js";
 import { call } from "../../wire/call.js";
 import { duration, number, size } from "../format.js";
 import { Part, define, html, nothing } from "../part.js";
@@ -21,6 +24,8 @@ class Value extends Part {
   form = "";
   whole = false;
   editing = false;
+  /** True after the user has asked to see the values of a Secret. */
+  revealed = false;
   /** @type {number | null} */
   ttl = null;
 
@@ -29,7 +34,7 @@ class Value extends Part {
   }
 
   changed() {
-    Object.assign(this, { now: undefined, form: "", whole: false, editing: false, ttl: null, failure: "" });
+    Object.assign(this, { now: undefined, form: "", whole: false, editing: false, revealed: false, ttl: null, failure: "" });
     if (this.isConnected) this.attempt(() => this.look());
   }
 
@@ -39,6 +44,7 @@ class Value extends Part {
     const [head] = (await call("range", { key, keysOnly: true })).kvs;
     const next = head && head.modRevision === this.now?.modRevision ? this.now : head && (await call("range", { key })).kvs[0];
     const ttl = next?.lease ? (await call("timeToLive", { id: next.lease })).ttl : null;
+    await loadSchemaFor([next]);
     if (key !== /** @type {any} */ (this).key) return;
     if (next && next !== this.now && !this.form) this.form = best(next.value);
     this.now = next ?? null;
@@ -60,23 +66,32 @@ class Value extends Part {
   /** @param {any} now */
   found(now) {
     const facts = [
-      ["Changed at revision", number(now.modRevision)],
+      ["Modified at revision", number(now.modRevision)],
       ["Created at revision", number(now.createRevision)],
       ["Version", number(now.version)],
       ["Size", size(now.value.length)],
       ["Lease", now.lease ? `${hex(now.lease)}, ${this.ttl !== null && this.ttl >= 0 ? `${duration(this.ttl)} left` : "expired"}` : "none"],
     ];
     const writes = may("write", { key: now.key });
+    const secret = isSecret(now.value);
+    const hidden = secret && !this.revealed;
     return html`
       <dl class="facts">${facts.map(([what, value]) => html`<div><dt>${what}</dt><dd>${value}</dd></div>`)}</dl>
-      ${this.editing ? nothing : this.value(now.value)}
-      ${writes && !this.editing
-        ? html`<p class="actions">
-            <button @click=${() => this.edit(true)}>Edit</button>
-            <button class="danger" @click=${() => this.erase()}>Delete</button>
-          </p>`
-        : nothing}
+      ${this.editing
+        ? nothing
+        : html`${hidden ? html`<pre class="value" tabindex="0" aria-label="Value">${escaped(yaml(masked(now.value)))}</pre>` : this.value(now.value)}
+            <p class="actions">
+              ${secret ? html`<button @click=${() => this.reveal(hidden)}>${hidden ? "Show" : "Hide"} secret values</button>` : nothing}
+              ${writes && !hidden ? html`<button @click=${() => this.edit(true)}>Edit</button>` : nothing}
+              ${writes ? html`<button class="danger" @click=${() => this.erase()}>Delete</button>` : nothing}
+            </p>`}
     `;
+  }
+
+  /** @param {boolean} revealed */
+  reveal(revealed) {
+    this.revealed = revealed;
+    this.redraw();
   }
 
   /** @param {Uint8Array} value */

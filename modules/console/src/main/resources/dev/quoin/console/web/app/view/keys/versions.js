@@ -1,5 +1,7 @@
 import { difference } from "../../data/difference.js";
 import { best, inForm } from "../../data/forms.js";
+import { loadSchemaFor } from "../../data/kubernetes.js";
+import { isSecret } from "../../data/secrets.js";
 import { versions } from "../../data/versions.js";
 import { number, size } from "../format.js";
 import { Part, define, html, nothing } from "../part.js";
@@ -15,13 +17,15 @@ class Versions extends Part {
   /** @type {keyof typeof ENDS} */
   end = "";
   opened = false;
+  /** True after the user has asked to compare the versions of a Secret. */
+  revealed = false;
   /** The revisions of the two versions being compared. */
   from = 0;
   to = 0;
 
   /** Resets the list after the key has changed. */
   changed() {
-    Object.assign(this, { older: [], end: "", from: 0, to: 0 });
+    Object.assign(this, { older: [], end: "", from: 0, to: 0, revealed: false });
     if (this.opened && this.isConnected) this.more();
   }
 
@@ -35,6 +39,7 @@ class Versions extends Part {
     const oldest = this.all().at(-1);
     await this.attempt(async () => {
       const found = await versions(key, oldest?.modRevision ?? 0, PAGE);
+      await loadSchemaFor(found.versions);
       if (now !== /** @type {any} */ (this).now) return;
       this.older = [...this.older, ...found.versions];
       this.end = found.end;
@@ -85,11 +90,19 @@ class Versions extends Part {
     this.redraw();
   }
 
+  reveal() {
+    this.revealed = true;
+    this.redraw();
+  }
+
   /** @param {any[]} all */
   comparison(all) {
     const before = all.find((kv) => kv.modRevision === this.from);
     const after = all.find((kv) => kv.modRevision === this.to);
     if (!before || !after || before === after) return nothing;
+    if (!this.revealed && (isSecret(before.value) || isSecret(after.value))) {
+      return html`<p><button @click=${() => this.reveal()}>Compare secret values</button></p>`;
+    }
     const form = best(after.value);
     const changes = difference(inForm(before.value, form), inForm(after.value, form));
     return changes ? lines(changes) : html`<p>These versions differ in too many lines to compare.</p>`;
