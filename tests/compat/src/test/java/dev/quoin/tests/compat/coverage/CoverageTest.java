@@ -43,7 +43,7 @@ class CoverageTest {
     void everyEffectiveFlagIsTested() throws IOException {
         Set<String> names = new TreeSet<>(names(FIRST_WORD, ETCDS_FLAGS, "", ""));
         // Plugin flags are tested in their own modules, where they have no prefix.
-        names.addAll(names(FIRST_CELL, "docs/configuration.md", "### The node\n", "### Ports for clients"));
+        names.addAll(names(FIRST_CELL, "docs/configuration.md", "### Member\n", "### Client ports"));
         names.removeAll(names(FIRST_CELL, "docs/compatibility.md", "<!-- flags:", "<!-- end of flags -->"));
         Map<String, Predicate<String>> flags = new TreeMap<>();
         for (String name : names) {
