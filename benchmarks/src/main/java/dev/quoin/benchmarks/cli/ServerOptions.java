@@ -23,6 +23,8 @@ final class ServerOptions {
             "--without-restart",
             "--profile",
             "--members",
+            "--auth",
+            "--without-auth",
             "--keep-running",
             "--work-dir");
 

@@ -26,6 +26,11 @@ public final class EndpointRun {
 
     /** Creates a run. {@code account} is null unless the server's process is local and known. */
     public EndpointRun(Plan plan, InetSocketAddress address, @Nullable ProcessUsage account) {
+        for (Workload workload : List.of(Workload.COMPACTION, Workload.SNAPSHOT)) {
+            if (plan.workloads().contains(workload)) {
+                throw new IllegalArgumentException("the workload " + workload.text() + " requires --compare");
+            }
+        }
         this.plan = plan;
         this.address = address;
         this.account = account;

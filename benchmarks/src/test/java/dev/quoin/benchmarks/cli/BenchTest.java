@@ -33,6 +33,8 @@ class BenchTest {
                 "--rounds 1                                   | specify the servers with either --compare or --endpoint; see --help",
                 "--endpoint 127.0.0.1:1 --compare a=/bin/cat | specify the servers with either --compare or --endpoint; see --help",
                 "--compare a=/bin/cat --pid 1 | --pid requires --endpoint",
+                "--endpoint 127.0.0.1:1 --auth | --auth requires --compare",
+                "--endpoint 127.0.0.1:1 --workload snapshot | the workload snapshot requires --compare",
                 "--endpoint 127.0.0.1:1 --cold 5 | --cold requires --compare",
                 "--endpoint 127.0.0.1:1 --busy 5s | --busy requires --compare",
                 "--compare a=/bin/cat --cold 5 --busy 5s | --busy and --cold cannot be combined: --cold needs a freshly started server",
