@@ -135,6 +135,26 @@ class CommandsTest {
     }
 
     @Test
+    void debugLogsRequestsWithoutSecrets() {
+        PrintStream usualErrors = System.err;
+        System.setErr(System.out);
+        try {
+            assertThat(run("put a hunter1 --debug --user=ann:hunter2")).isZero();
+        } finally {
+            System.setErr(usualErrors);
+        }
+        assertThat(output.toString(ISO_8859_1))
+                .contains("ETCDCTL_USER=ann:****", "etcdserverpb.KV/Put ended with OK", member.endpoint() + ": READY")
+                .doesNotContain("hunter");
+    }
+
+    @Test
+    void endpointStatusPrintsRaftTermOnce() {
+        assertThat(run("endpoint status -w fields")).isZero();
+        assertThat(output.toString(ISO_8859_1)).containsOnlyOnce("\"RaftTerm\"");
+    }
+
+    @Test
     void exitsWithErrorIfMemberIsUnreachable() {
         member.close();
         assertThat(run("get a --command-timeout=200ms")).isEqualTo(ExitCode.ERROR);

@@ -53,7 +53,12 @@ final class Channels {
             builder.keepAliveTime(config.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS);
         }
         secure(builder, first, config.tls());
-        return builder.build();
+        if (!config.debug()) {
+            return builder.build();
+        }
+        ManagedChannel channel = builder.intercept(new DebugLog()).build();
+        DebugLog.follow(channel, config.endpoints());
+        return channel;
     }
 
     private static void secure(NettyChannelBuilder builder, Endpoint first, TlsConfig tls) throws TlsException {

@@ -14,6 +14,7 @@ import java.util.List;
  * @param maxReceive the maximum response size in bytes, or 0 for no limit
  * @param tls the TLS settings
  * @param credentials the credentials to authenticate with
+ * @param debug whether to log requests and connections
  */
 public record ClientConfig(
         List<String> endpoints,
@@ -23,11 +24,12 @@ public record ClientConfig(
         int maxSend,
         int maxReceive,
         TlsConfig tls,
-        Credentials credentials) {
+        Credentials credentials,
+        boolean debug) {
 
     /** Returns a copy of this configuration with different endpoints. */
     public ClientConfig at(List<String> others) {
         return new ClientConfig(
-                others, dialTimeout, keepAliveTime, keepAliveTimeout, maxSend, maxReceive, tls, credentials);
+                others, dialTimeout, keepAliveTime, keepAliveTimeout, maxSend, maxReceive, tls, credentials, debug);
     }
 }

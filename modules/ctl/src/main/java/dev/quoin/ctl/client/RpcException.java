@@ -97,6 +97,11 @@ public final class RpcException extends Exception {
         return code == Status.Code.UNAVAILABLE;
     }
 
+    /** Returns true if the status code is {@code NOT_FOUND}. */
+    public boolean isNotFound() {
+        return code == Status.Code.NOT_FOUND;
+    }
+
     /** Returns true if the server does not implement the method. */
     public boolean isUnimplemented() {
         return code == Status.Code.UNIMPLEMENTED;

@@ -19,7 +19,7 @@ public record TlsConfig(
         boolean skipVerify) {
 
     /** Returns true if any flag requests TLS. */
-    boolean isWanted() {
+    public boolean isWanted() {
         return !certFile.isEmpty()
                 || !keyFile.isEmpty()
                 || !caFile.isEmpty()

@@ -177,7 +177,6 @@ final class FieldsPrinter extends Printer {
         field("Leader", Long.toUnsignedString(status.getLeader()));
         field("IsLearner", status.getIsLearner());
         field("RaftIndex", Long.toUnsignedString(status.getRaftIndex()));
-        field("RaftTerm", Long.toUnsignedString(status.getRaftTerm()));
         field("RaftAppliedIndex", Long.toUnsignedString(status.getRaftAppliedIndex()));
         field("Errors", "[" + Raw.ofText(String.join(" ", status.getErrorsList())) + "]");
         quoted("Endpoint", endpoint);

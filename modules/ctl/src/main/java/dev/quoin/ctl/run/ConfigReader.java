@@ -36,7 +36,8 @@ public final class ConfigReader {
                 maxSend,
                 maxReceive,
                 tls(flags),
-                credentials(flags));
+                credentials(flags),
+                flags.on("debug"));
     }
 
     private static List<String> endpoints(Flags flags) {

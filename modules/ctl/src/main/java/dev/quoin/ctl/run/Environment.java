@@ -60,12 +60,11 @@ public final class Environment {
         }
     }
 
-    /** Prints the flags as environment variables, masking {@code --password} and {@code --auth-jwt-token}. */
+    /** Prints the flags as environment variables, with secrets masked. */
     static void show(Arguments arguments, PrintStream err) {
         for (Flag flag : arguments.command().flagsFromAbove()) {
-            boolean secret = flag.name().equals("password") || flag.name().equals("auth-jwt-token");
             String value = arguments.flags().text(flag.name());
-            err.println(variable(flag.name()) + "=" + (secret && !value.isEmpty() ? "********" : value));
+            err.println(variable(flag.name()) + "=" + Secrets.masked(flag.name(), value));
         }
     }
 }

@@ -66,7 +66,8 @@ public final class MirrorCommand {
                         flags.on("dest-insecure-transport"),
                         false),
                 ConfigReader.resolveCredentials(
-                        flags.text("dest-user"), flags.text("dest-password"), "", "Destination Password: "));
+                        flags.text("dest-user"), flags.text("dest-password"), "", "Destination Password: "),
+                from.debug());
         try (Client destination = run.open(to);
                 Client source = run.open()) {
             new Mirror(run, source, destination).run();

@@ -8,6 +8,7 @@ import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.context.Contexts;
 import dev.quoin.ctl.run.Groups;
+import dev.quoin.ctl.run.Secrets;
 import dev.quoin.ctl.text.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +20,6 @@ import java.util.Set;
 /** The {@code contexts} command and its subcommands, which manage named endpoints and credentials. */
 public final class ContextsCommand {
     private static final Set<String> FILES = Set.of("cert", "key", "cacert");
-    private static final Set<String> SECRETS = Set.of("password", "auth-jwt-token");
     private static final Set<String> NOT_STORED = Set.of("context", "debug", "hex", "write-out");
 
     private ContextsCommand() {}
@@ -105,19 +105,10 @@ public final class ContextsCommand {
             Map<String, List<String>> flags = contexts.get(name);
             expect(flags != null, name);
             if (flags != null) {
-                flags.forEach((flag, values) ->
-                        System.out.println(Raw.ofText("--" + flag + "=" + shown(flag, String.join(",", values)))));
+                flags.forEach((flag, values) -> System.out.println(
+                        Raw.ofText("--" + flag + "=" + Secrets.masked(flag, String.join(",", values)))));
             }
         });
-    }
-
-    /** Masks secrets, including the password in {@code --user=name:password}. */
-    private static String shown(String flag, String value) {
-        if (SECRETS.contains(flag)) {
-            return "********";
-        }
-        int colon = flag.equals("user") ? value.indexOf(':') : -1;
-        return colon < 0 ? value : value.substring(0, colon) + ":********";
     }
 
     private static void expect(boolean found, String name) {

@@ -75,7 +75,13 @@ final class Normalizer {
             }
             normal = KEYS_OF_LEASE.matcher(normal).replaceAll(Normalizer::sorted);
             normal = TABLE.matcher(normal).lookingAt() ? tableRow(normal, indexColumns) : normal;
-            result.add(prefix + normal);
+            // Before 3.7.2, etcdctl repeats the header's term after the index in "endpoint status -w fields".
+            boolean repeatedTerm = normal.startsWith("\"RaftTerm\"")
+                    && !result.isEmpty()
+                    && result.getLast().startsWith(prefix + "\"RaftIndex\"");
+            if (!repeatedTerm) {
+                result.add(prefix + normal);
+            }
         }
         return result;
     }
