@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
@@ -130,6 +131,32 @@ public final class TlsContexts {
      */
     public CompletionStage<Optional<String>> admit(List<X509Certificate> chain, InetAddress remote) {
         return authenticator.admit(side, chain, remote);
+    }
+
+    /**
+     * Adds the probable cause to the description of a rejected connection, if this side's certificate is not valid for
+     * one of its own URLs. The remote end reports such a rejection only with a generic alert, or by disconnecting.
+     */
+    public String explain(String failure, List<URI> ownUrls) {
+        X509Certificate own = authenticator
+                .tls(side)
+                .map(material -> material.own().chain().getFirst())
+                .orElse(null);
+        // Automatic certificates are self-signed, and their hosts are not verified.
+        if (own == null || own.getIssuerX500Principal().equals(own.getSubjectX500Principal())) {
+            return failure;
+        }
+        try {
+            CertificateHosts hosts = CertificateHosts.of(own);
+            return ownUrls.stream()
+                    .filter(url -> ListenUrl.isTls(url) && !ListenUrl.isUnix(url) && !hosts.covers(url.getHost()))
+                    .findFirst()
+                    .map(url -> failure + "; this member's " + sideName() + " certificate is valid for " + hosts
+                            + ", not for its URL " + url)
+                    .orElse(failure);
+        } catch (CertificateParsingException e) {
+            return failure;
+        }
     }
 
     /** Returns the name of the side for logs, such as {@code client}. */

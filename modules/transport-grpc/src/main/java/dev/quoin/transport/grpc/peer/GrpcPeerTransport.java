@@ -139,7 +139,8 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
                 metrics);
         EtcdReception forEtcds = new EtcdReception(
                 handler, context.identity(), metrics, intake, context.maxMessageBytes(), etcdMembers());
-        listener = listen(new PeerProtocol(settings, opened), new EtcdProtocol(forEtcds));
+        PeerProtocol members = new PeerProtocol(settings, opened, alert -> tls.explain(alert, context.advertiseUrls()));
+        listener = listen(members, new EtcdProtocol(forEtcds));
         wanted.forEach(this::begin);
     }
 

@@ -1,6 +1,7 @@
 package dev.quoin.transport.grpc.peer.accept;
 
 import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.transport.grpc.peer.stream.EtcdLogLines;
 import dev.quoin.transport.grpc.peer.stream.Grpc;
 import dev.quoin.transport.grpc.peer.stream.Hello;
 import java.util.Set;
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerGate {
     private static final Logger LOG = LoggerFactory.getLogger(PeerGate.class);
+    private static final String MEMBER_MISMATCH = "member ID mismatch";
     /** The limit on tracked callers. Further ones are refused without a log message. */
     private static final int MAX_REMEMBERED = 1024;
 
@@ -61,7 +63,7 @@ public final class PeerGate {
             return cluster(hello);
         }
         if (hello.to() != identity.memberId()) {
-            return refused("member ID mismatch: this is " + Long.toHexString(identity.memberId()) + ", not "
+            return refused(MEMBER_MISMATCH + ": this is " + Long.toHexString(identity.memberId()) + ", not "
                     + Long.toHexString(hello.to()));
         }
         if (hello.from() == 0 || hello.from() == identity.memberId()) {
@@ -82,7 +84,7 @@ public final class PeerGate {
     }
 
     private Grpc.Ending cluster(Hello hello) {
-        return refused("cluster ID mismatch: this is " + Long.toHexString(identity.clusterId()) + ", not "
+        return refused(EtcdLogLines.CLUSTER_MISMATCH + ": this is " + Long.toHexString(identity.clusterId()) + ", not "
                 + Long.toHexString(hello.clusterId()));
     }
 
@@ -100,6 +102,9 @@ public final class PeerGate {
                     .addKeyValue("remote-address", address)
                     .addKeyValue("error", why.message())
                     .log("refused a peer");
+            if (why.message().startsWith(MEMBER_MISMATCH)) {
+                EtcdLogLines.addressedToOtherMember(hello.from());
+            }
         }
         return why;
     }

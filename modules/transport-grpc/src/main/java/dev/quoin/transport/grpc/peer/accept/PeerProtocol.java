@@ -15,14 +15,21 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.http2.Http2Exception;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** The protocol for inbound peer connections. Logs connections from non-members through the gate. */
 public final class PeerProtocol implements ConnectionProtocol, Refusals {
     private final PeerSettings settings;
     private final Reception reception;
+    private final UnaryOperator<String> explanation;
 
-    /** Creates a protocol that hands its streams to {@code reception}. */
-    public PeerProtocol(PeerSettings settings, Reception reception) {
+    /**
+     * Creates a protocol that hands its streams to {@code reception}.
+     *
+     * @param explanation adds the probable cause to a TLS alert from the remote end
+     */
+    public PeerProtocol(PeerSettings settings, Reception reception, UnaryOperator<String> explanation) {
+        this.explanation = explanation;
         this.settings = settings;
         this.reception = reception;
     }
@@ -94,7 +101,10 @@ public final class PeerProtocol implements ConnectionProtocol, Refusals {
         }
         String reason = TlsFailure.reason(failure);
         if (reason != null) {
-            notAPeer(channel, "not a peer connection: " + reason);
+            notAPeer(
+                    channel,
+                    "not a peer connection: "
+                            + (reason.startsWith("remote error") ? explanation.apply(reason) : reason));
         }
     }
 

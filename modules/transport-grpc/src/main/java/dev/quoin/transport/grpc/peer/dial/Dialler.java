@@ -74,6 +74,10 @@ public final class Dialler implements AutoCloseable {
         resolvers.allowCoreThreadTimeOut(true);
     }
 
+    TlsContexts tls() {
+        return tls;
+    }
+
     /** Opens an HTTP/2 connection. The promise completes on the event loop. */
     Promise<Channel> dial(URI url, EventLoop loop) {
         return dial(url, loop, HTTP2, channel -> Http2Setup.client(channel, settings.idleTimeout()));

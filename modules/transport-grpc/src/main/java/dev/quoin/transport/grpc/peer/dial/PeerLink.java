@@ -209,7 +209,7 @@ final class PeerLink {
         }
         // Do not report the first failure if the peer may run etcd: that is detected before the next attempt.
         if (!mayBeOther || attempts > 0) {
-            peer.failed(lane, url, why);
+            peer.failed(lane, url, mayBeOther ? shared.dialler().tls().explain(why, shared.ownUrls()) : why);
         }
         if (wasOpen) {
             peer.metrics().failures().increment();

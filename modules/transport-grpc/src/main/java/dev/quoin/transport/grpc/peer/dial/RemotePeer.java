@@ -1,6 +1,7 @@
 package dev.quoin.transport.grpc.peer.dial;
 
 import dev.quoin.api.peer.PeerTransport.Lane;
+import dev.quoin.transport.grpc.peer.stream.EtcdLogLines;
 import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import io.netty.channel.EventLoop;
 import java.net.URI;
@@ -101,6 +102,7 @@ public final class RemotePeer {
                     .addKeyValue("remote-peer-id", Long.toHexString(id))
                     .addKeyValue("url", url)
                     .log("peer became active");
+            EtcdLogLines.established(id);
         }
     }
 
@@ -119,6 +121,7 @@ public final class RemotePeer {
                         .addKeyValue("url", url)
                         .addKeyValue("error", why)
                         .log(lost ? "peer became inactive" : "failed to reach peer");
+                EtcdLogLines.failed(id, why);
             }
         }
         if (lost) {

@@ -7,6 +7,7 @@ import dev.quoin.api.peer.PeerRequest;
 import dev.quoin.api.peer.PeerResponse;
 import dev.quoin.transport.grpc.peer.dial.AlternativeProtocol;
 import dev.quoin.transport.grpc.peer.dial.LinkContext;
+import dev.quoin.transport.grpc.peer.stream.EtcdLogLines;
 import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -258,6 +259,7 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
                         .addKeyValue("remote-peer-id", Long.toHexString(id))
                         .addKeyValue("url", url())
                         .log("peer became active");
+                EtcdLogLines.established(id);
             } else if (lost) {
                 activeSince = -1;
                 LOG.atWarn().addKeyValue("remote-peer-id", Long.toHexString(id)).log("peer became inactive");
@@ -311,6 +313,7 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
                     .addKeyValue("url", url())
                     .addKeyValue("error", why)
                     .log("failed to reach peer, which runs etcd");
+            EtcdLogLines.failed(id, why);
         }
     }
 

@@ -96,6 +96,10 @@ public final class EtcdSnapshotSender implements Runnable {
 
     private void send(ReadableByteChannel open)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        // The first read may scan the whole store. Do it before dialing, because etcd closes a connection that is
+        // silent for 5 s.
+        ByteBuffer buffer = ByteBuffer.allocate(PART_BYTES);
+        open.read(buffer);
         URI url = peer.url();
         var dialled = shared.dialler().dial(url, loop, EtcdClient.HTTP, this::prepare);
         if (!dialled.await(2 * shared.settings().dialTimeout().toMillis())) {
@@ -109,7 +113,7 @@ public final class EtcdSnapshotSender implements Runnable {
                     Unpooled.buffer(Long.BYTES + message.length)
                             .writeLong(message.length)
                             .writeBytes(message));
-            copy(open, connection);
+            copy(open, buffer, connection);
             connection.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
             String refusal = response.get(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (!refusal.isEmpty()) {
@@ -135,12 +139,12 @@ public final class EtcdSnapshotSender implements Runnable {
                 .addLast(new HttpClientCodec(), new HttpObjectAggregator(MAX_RESPONSE), new ResponseHandler());
     }
 
-    private void copy(ReadableByteChannel open, Channel connection)
+    /** Sends the content of the buffer, and then the rest of the source. */
+    private void copy(ReadableByteChannel open, ByteBuffer buffer, Channel connection)
             throws IOException, InterruptedException, TimeoutException {
-        ByteBuffer buffer = ByteBuffer.allocate(PART_BYTES);
-        while (open.read(buffer.clear()) >= 0) {
+        do {
             part(connection, connection.alloc().buffer(buffer.position()).writeBytes(buffer.flip()));
-        }
+        } while (open.read(buffer.clear()) >= 0);
     }
 
     private void part(Channel connection, ByteBuf part) throws IOException, InterruptedException, TimeoutException {
