@@ -101,6 +101,9 @@ class InstallerScriptsIT {
                 .with("ETCDCTL_CERT", made.resolve("cert.pem").toString())
                 .with("ETCDCTL_KEY", made.resolve("key.pem").toString())
                 .with("ETCDCTL_INSECURE_SKIP_TLS_VERIFY", "true")
+                // On a busy machine, a P-521 handshake and a bcrypt login exceed the default of 2 s.
+                .with("ETCDCTL_DIAL_TIMEOUT", "30s")
+                .with("ETCDCTL_COMMAND_TIMEOUT", "30s")
                 .run("", TIMEOUT)
                 .expectSuccess()
                 .text();
