@@ -8,14 +8,27 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} has no leader and cannot accept writes."
+      # A pod without an address is no target and has no "up" series, so these rules also use the members' own count.
+      - record: quoin:members:count
+        expr: >-
+          max by (job) (
+            count by (job) (up{job="quoin"}) or sum by (job, instance) (etcd_network_known_peers{job="quoin"}) + 1)
       - alert: QuoinMembersDown
-        expr: count by (job) (up{job="quoin"} == 0) > 0
+        expr: quoin:members:count - sum by (job) (up{job="quoin"}) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} members cannot be reached."
       - alert: QuoinQuorumAtRisk
-        expr: sum by (job) (up{job="quoin"}) < (count by (job) (up{job="quoin"}) + 1) / 2
+        expr: >-
+          sum by (job) (up{job="quoin"}) == floor(quoin:members:count / 2) + 1
+          and sum by (job) (up{job="quoin"}) < quoin:members:count
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The cluster will lose quorum if one more member fails."
+      - alert: QuoinQuorumAtRisk
+        expr: sum by (job) (up{job="quoin"}) <= quoin:members:count / 2 or absent(up{job="quoin"})
         for: 1m
         labels: { severity: critical }
         annotations:

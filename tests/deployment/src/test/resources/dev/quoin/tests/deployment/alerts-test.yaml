@@ -9,7 +9,11 @@ tests:
       - { series: 'up{job="quoin",instance="m2"}', values: '1+0x20 0+0x40' }
       - { series: 'up{job="quoin",instance="m3"}', values: '0+0x60' }
     alert_rule_test:
-      - { eval_time: 15m, alertname: QuoinQuorumAtRisk }
+      - eval_time: 15m
+        alertname: QuoinQuorumAtRisk
+        exp_alerts:
+          - exp_labels: { job: quoin, severity: warning }
+            exp_annotations: { summary: "The cluster will lose quorum if one more member fails." }
       - eval_time: 15m
         alertname: QuoinMembersDown
         exp_alerts:
@@ -20,6 +24,39 @@ tests:
         exp_alerts:
           - exp_labels: { job: quoin, severity: critical }
             exp_annotations: { summary: "The cluster has lost quorum and cannot accept writes." }
+  # The pod of m3 disappears after 10 minutes, and the other pods after 30.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="quoin",instance="m1"}', values: '1+0x30 stale' }
+      - { series: 'up{job="quoin",instance="m2"}', values: '1+0x30 stale' }
+      - { series: 'up{job="quoin",instance="m3"}', values: '1+0x10 stale' }
+      - { series: 'etcd_network_known_peers{job="quoin",instance="m1",Remote="2"}', values: '1+0x30 stale' }
+      - { series: 'etcd_network_known_peers{job="quoin",instance="m1",Remote="3"}', values: '1+0x30 stale' }
+      - { series: 'etcd_network_known_peers{job="quoin",instance="m1",Remote="removed"}', values: '0+0x30 stale' }
+    alert_rule_test:
+      - { eval_time: 9m, alertname: QuoinMembersDown }
+      - { eval_time: 9m, alertname: QuoinQuorumAtRisk }
+      - eval_time: 20m
+        alertname: QuoinMembersDown
+        exp_alerts:
+          - exp_labels: { job: quoin, severity: warning }
+            exp_annotations: { summary: "1 members cannot be reached." }
+      - eval_time: 20m
+        alertname: QuoinQuorumAtRisk
+        exp_alerts:
+          - exp_labels: { job: quoin, severity: warning }
+            exp_annotations: { summary: "The cluster will lose quorum if one more member fails." }
+      - eval_time: 40m
+        alertname: QuoinQuorumAtRisk
+        exp_alerts:
+          - exp_labels: { job: quoin, severity: critical }
+            exp_annotations: { summary: "The cluster has lost quorum and cannot accept writes." }
+  # A healthy cluster of one member cannot tolerate a failure, but that is no news.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="quoin",instance="m1"}', values: '1+0x20' }
+    alert_rule_test:
+      - { eval_time: 10m, alertname: QuoinQuorumAtRisk }
   # All members are down.
   - interval: 1m
     input_series:
