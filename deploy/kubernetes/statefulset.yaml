@@ -22,6 +22,8 @@ data:
     #
     # A member with data starts normally. A member without data bootstraps a new cluster or joins the existing one.
     # A member that lost its volume rejoins with a new ID. Quoin rejects the old ID, under which it could vote twice.
+    # A new pod that finds the volume of a removed member sets that data aside, and joins with a new ID too.
+    # A new pod that finds a restored snapshot beside its data directory switches to it.
     #
     # The ETCDCTL_* variables configure quoinctl's connection to the cluster.
     set -eu
@@ -34,7 +36,6 @@ data:
         --initial-advertise-peer-urls=*) url=${flag#*=} ;;
       esac
     done
-    [ ! -d "$data/member" ] || exec "$@"
 
     # Sets id to this member's ID, served to its client URLs (empty if it never started), and cluster to all members.
     look() {
@@ -51,10 +52,36 @@ data:
     MEMBERS
     }
 
+    # This file lasts as long as the pod. It keeps a member that the operator has just removed from adding itself again
+    # when its container restarts.
+    started=/run/quoin/started
+    [ -e $started ] && restarted=true || restarted=false
+    : >$started
+
+    if ! $restarted && [ -d "$data.restored/member" ]; then
+      echo "start: $name is switching to the restored snapshot: moving its data to $data.old" >&2
+      [ ! -d "$data" ] || mv -T --backup=numbered "$data" "$data.old"
+      mv "$data.restored" "$data"
+      exec "$@"
+    fi
+
+    if [ -d "$data/member" ]; then
+      # Only a linearizable member list proves a removal. Without one, start normally: the cluster may need this member.
+      ! $restarted && members=$(quoinctl member list 2>/dev/null) || exec "$@"
+      case $members in *", $name, "* | *"$url"*) exec "$@" ;; esac
+      echo "start: $name was removed from the cluster: moving its data to $data.removed" >&2
+      rm -rf "$data.removed"
+      mv "$data" "$data.removed"
+    fi
+
     # Members accept connections once they have a leader. If no member accepts them, there is no cluster yet.
     until members=$(quoinctl member list --consistency=s 2>&1); do
       printf 'start: %s\n' "$members" >&2
       case $members in *"accepts connections"*) continue ;; esac
+      if [ -d "$data.removed" ]; then
+        echo "start: no member is serving, and $name must join the existing cluster" >&2
+        exit 1
+      fi
       echo "start: no member is serving: $name is bootstrapping a new cluster" >&2
       exec "$@"
     done
@@ -65,9 +92,10 @@ data:
       id=
     fi
     if [ -z "$id" ]; then
-      quoinctl --command-timeout=1m member add "$name" "--peer-urls=$url"
-      members=$(quoinctl --command-timeout=1m member list)
-      look
+      # The cluster refuses the addition while another new member is still starting.
+      added=$(quoinctl --command-timeout=1m member add "$name" "--peer-urls=$url") || { sleep 1 && exec sh "$0" "$@"; }
+      # Do not list the members again: a cluster that had one member has no quorum until this one starts.
+      cluster=$(printf '%s\n' "$added" | sed -n 's/^ETCD_INITIAL_CLUSTER="\(.*\)"$/\1/p')
     fi
     exec "$@" --initial-cluster-state=existing "--initial-cluster=$cluster"
 ---
@@ -146,7 +174,7 @@ spec:
             - --name=$(POD_NAME)
             - --data-dir=/var/lib/quoin/data
             - --listen-client-urls=https://0.0.0.0:2379
-            - --advertise-client-urls=https://$(POD_NAME).quoin:2379
+            - --advertise-client-urls=https://$(POD_NAME).quoin.default.svc:2379
             - --listen-peer-urls=https://0.0.0.0:2380
             - --initial-advertise-peer-urls=https://$(POD_NAME).quoin:2380
             - --listen-metrics-urls=http://0.0.0.0:2381
@@ -188,7 +216,10 @@ spec:
             - { name: data, mountPath: /var/lib/quoin }
             - { name: tls, mountPath: /etc/quoin/tls, readOnly: true }
             - { name: start, mountPath: /etc/quoin/start, readOnly: true }
+            - { name: pod, mountPath: /run/quoin }
       volumes:
+        - name: pod
+          emptyDir: {}
         - name: tls
           secret: { secretName: quoin-tls }
         - name: start

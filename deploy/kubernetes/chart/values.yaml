@@ -3,6 +3,7 @@ image: quoin:0.1.0
 
 # Use an odd number. New members join automatically. Before scaling down, remove the highest-numbered members:
 #   quoinctl member remove ID
+# See docs/kubernetes.md.
 replicas: 3
 
 # A member uses half of the memory limit, but at least 1 GiB if that fits in 7/8 of the limit. --memory overrides this.

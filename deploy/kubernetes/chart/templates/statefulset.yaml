@@ -56,7 +56,7 @@ spec:
             - --name=$(POD_NAME)
             - --data-dir=/var/lib/quoin/data
             - --listen-client-urls=https://0.0.0.0:2379
-            - --advertise-client-urls=https://$(POD_NAME).{{ .Release.Name }}:2379
+            - --advertise-client-urls=https://$(POD_NAME).{{ .Release.Name }}.{{ .Release.Namespace }}.svc:2379
             - --listen-peer-urls=https://0.0.0.0:2380
             - --initial-advertise-peer-urls=https://$(POD_NAME).{{ .Release.Name }}:2380
             - --listen-metrics-urls=http://0.0.0.0:2381
@@ -97,7 +97,10 @@ spec:
             - { name: data, mountPath: /var/lib/quoin }
             - { name: tls, mountPath: /etc/quoin/tls, readOnly: true }
             - { name: start, mountPath: /etc/quoin/start, readOnly: true }
+            - { name: pod, mountPath: /run/quoin }
       volumes:
+        - name: pod
+          emptyDir: {}
         - name: tls
           secret: { secretName: {{ .Release.Name }}-tls }
         - name: start

@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
  * addresses such as 127.0.0.1. Host names are kept, because a hosts file resolves them to this machine.
  */
 final class Addresses {
+    /** The suffix of a name that pods in other namespaces can resolve. */
+    static final String NAMESPACE = ".default.svc";
+
     private static final Pattern NAME = Pattern.compile("[a-z]");
     private static final Pattern ADDRESS = Pattern.compile("(https?)://([a-z0-9.-]+):(\\d+)");
 
@@ -32,7 +35,7 @@ final class Addresses {
 
     /** Returns the local port assigned to an address. */
     int port(String member, String host, int port) {
-        String reached = host.equals("0.0.0.0") ? everywhere.getOrDefault(member, host) : host;
+        String reached = host.equals("0.0.0.0") ? everywhere.getOrDefault(member, host) : host.replace(NAMESPACE, "");
         String key = reached.equals("127.0.0.1") ? member + "/" + reached : reached;
         return ports.computeIfAbsent(key + ":" + port, any -> Ports.free().client());
     }

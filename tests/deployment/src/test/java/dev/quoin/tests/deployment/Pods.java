@@ -24,9 +24,12 @@ final class Pods implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int METRICS = 2381;
     private static final int MAX_PODS = 4;
+    /** The number of replicas for which the manifests were rendered. */
+    static final int REPLICAS = 3;
 
     private final Manifest set = Manifest.of(MANIFESTS, "StatefulSet");
     private final Map<String, BackgroundCommand> running = new LinkedHashMap<>();
+    private final Map<String, Path> podDirectories = new LinkedHashMap<>();
     private final Addresses addresses;
     private final RunningMembers members;
     private final Path directory;
@@ -39,11 +42,16 @@ final class Pods implements AutoCloseable {
                 .mapToObj(i -> "quoin-" + i)
                 .collect(Collectors.toMap(pod -> pod, pod -> pod + ".quoin"));
         addresses = new Addresses(names);
-        Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost " + String.join(" ", names.values()) + "\n");
+        String hosts = names.values().stream()
+                .map(name -> name + " " + name + Addresses.NAMESPACE)
+                .collect(Collectors.joining(" "));
+        Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost " + hosts + "\n");
         Path script = Files.createDirectories(directory.resolve("etc/start"));
         for (Map.Entry<String, Object> file :
                 Manifest.of(MANIFESTS, "ConfigMap").section("data").entrySet()) {
-            Files.writeString(script.resolve(file.getKey()), String.valueOf(file.getValue()));
+            Files.writeString(
+                    script.resolve(file.getKey()),
+                    String.valueOf(file.getValue()).replace("/run/quoin", "$POD_DIRECTORY"));
         }
         issue(Files.createDirectories(directory.resolve("etc/tls")));
     }
@@ -64,11 +72,33 @@ final class Pods implements AutoCloseable {
         Files.writeString(secret.resolve("ca.crt"), authority.pem());
     }
 
-    void start(String pod) {
-        running.put(
-                pod,
-                members.start(
-                        set.command().stream().map(word -> here(pod, word)).toList(), variables(pod)));
+    /** Creates a pod. It gets the volume of an earlier pod with this name, if there was one. */
+    void start(String pod, int replicas) throws IOException {
+        podDirectories.put(pod, Files.createTempDirectory(directory, "pod"));
+        startContainer(pod, replicas);
+    }
+
+    /** Starts the container of an existing pod. */
+    void startContainer(String pod, int replicas) {
+        String cluster = IntStream.range(0, replicas)
+                .mapToObj(i -> "quoin-" + i + "=https://quoin-" + i + ".quoin:2380")
+                .collect(Collectors.joining(","));
+        List<String> command = set.command().stream()
+                .map(word -> replicas != REPLICAS && word.startsWith("--initial-cluster=")
+                        ? "--initial-cluster=" + cluster
+                        : word)
+                .map(word -> here(pod, word))
+                .toList();
+        running.put(pod, members.start(command, variables(pod)));
+    }
+
+    void stop(String pod) {
+        running.get(pod).end();
+    }
+
+    /** Waits until a pod's container exits, and returns what it has written to standard error. */
+    List<String> awaitExit(String pod) {
+        return running.get(pod).errors().toEnd(TIMEOUT);
     }
 
     /** Waits until the pod's startup and liveness probes succeed. */
@@ -86,12 +116,12 @@ final class Pods implements AutoCloseable {
                 Files.delete(file);
             }
         }
-        start(pod);
+        start(pod, REPLICAS);
     }
 
     /** Runs a command in a pod, like {@code kubectl exec}, and returns its output. */
     String run(String pod, String command) {
-        var there = members.command(List.of("sh", "-c", command));
+        var there = members.command(List.of("sh", "-c", here(pod, command)));
         variables(pod).forEach(there::with);
         // Test machines can be slow.
         there.with("ETCDCTL_DIAL_TIMEOUT", "1m").with("ETCDCTL_COMMAND_TIMEOUT", "1m");
@@ -102,6 +132,7 @@ final class Pods implements AutoCloseable {
         Map<String, String> variables = new LinkedHashMap<>();
         set.variables().forEach((name, value) -> variables.put(name, here(pod, value)));
         variables.put("POD_NAME", pod);
+        variables.put("POD_DIRECTORY", podDirectories.get(pod).toString());
         variables.put("QUOIN_JAVA_OPTS", "-Djdk.net.hosts.file=" + directory.resolve("hosts"));
         return variables;
     }

@@ -26,7 +26,7 @@ class StatefulSetIT {
         assertThat(steps).hasSize(4);
         try (Pods pods = new Pods(image, directory)) {
             for (int i = 0; i < 3; i++) {
-                pods.start("quoin-" + i);
+                pods.start("quoin-" + i, Pods.REPLICAS);
             }
             for (int i = 0; i < 3; i++) {
                 pods.awaitReady("quoin-" + i);
@@ -51,10 +51,51 @@ class StatefulSetIT {
             assertThat(pods.run(LOST, "quoinctl get greeting --print-value-only"))
                     .isEqualTo("hello\n");
 
-            pods.start("quoin-3");
+            pods.start("quoin-3", Pods.REPLICAS);
             pods.awaitReady("quoin-3");
             assertThat(members(pods)).containsKey("quoin-3").hasSize(4);
         }
+    }
+
+    @Test
+    void scalesUpFromOneMemberAndAgainAfterScalingDown() throws Exception {
+        try (Pods pods = new Pods(Image.in(directory.resolve("image")), directory)) {
+            pods.start("quoin-0", 1);
+            pods.awaitReady("quoin-0");
+            pods.start("quoin-1", 2);
+            pods.awaitReady("quoin-1");
+            assertThat(pods.run("quoin-0", "quoinctl endpoint health --cluster 2>&1"))
+                    .contains("quoin-1.quoin" + Addresses.NAMESPACE);
+
+            String removed = members(pods).get("quoin-1");
+            pods.run("quoin-0", "until quoinctl member remove " + removed + "; do sleep 1; done");
+            pods.awaitExit("quoin-1");
+            // Until the operator scales down, the kubelet restarts the container.
+            pods.startContainer("quoin-1", 2);
+            assertThat(pods.awaitExit("quoin-1")).noneMatch(line -> line.contains("moving its data"));
+
+            pods.start("quoin-1", 2);
+            pods.awaitReady("quoin-1");
+            assertThat(members(pods)).containsOnlyKeys("quoin-0", "quoin-1").doesNotContainValue(removed);
+
+            restoreAsOneMember(pods);
+        }
+    }
+
+    /** Checks that a new pod switches to a snapshot that was restored beside its data. */
+    private static void restoreAsOneMember(Pods pods) throws Exception {
+        String own = "ETCDCTL_ENDPOINTS=https://quoin-0.quoin:2379 quoinctl ";
+        pods.run("quoin-0", own + "snapshot save /var/lib/quoin/backup.db && " + own + "put lost write");
+        pods.run(
+                "quoin-0",
+                "quoinutl snapshot restore /var/lib/quoin/backup.db --data-dir /var/lib/quoin/data.restored"
+                        + " --name quoin-0 --initial-advertise-peer-urls https://quoin-0.quoin:2380"
+                        + " --initial-cluster quoin-0=https://quoin-0.quoin:2380 --initial-cluster-token restored");
+        pods.stop("quoin-1");
+        pods.stop("quoin-0");
+        pods.start("quoin-0", 1);
+        pods.awaitReady("quoin-0");
+        assertThat(pods.run("quoin-0", own + "get lost")).isEmpty();
     }
 
     /** Returns the member IDs by name, and asserts that all members have started. */
