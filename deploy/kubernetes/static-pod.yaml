@@ -1,6 +1,7 @@
 # The static pod that kubeadm writes to /etc/kubernetes/manifests/etcd.yaml, with Quoin's image. For a new cluster, kubeadm's
 # ClusterConfiguration names the image, which must be called <registry>/etcd:<tag>:
 #   etcd: { local: { imageRepository: <registry>, imageTag: <tag> } }
+# See docs/kubernetes.md.
 #
 # An existing etcd cluster can be migrated online, one control plane node at a time. See docs/migration.md.
 #
@@ -24,7 +25,7 @@ spec:
       type: RuntimeDefault
   containers:
     - name: etcd
-      image: quoin:0.1.0
+      image: registry.example.com/quoin/etcd:3.7.1-quoin.0.1.0
       imagePullPolicy: IfNotPresent
       command:
         - etcd

@@ -25,6 +25,10 @@
       <artifactId>quoin-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-etcd-files</artifactId>
+    </dependency>
+    <dependency>
       <!-- Shared by the backends. The node itself uses only the directory lock. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-backend-support</artifactId>

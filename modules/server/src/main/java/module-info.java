@@ -13,6 +13,7 @@ module dev.quoin.distribution {
     requires dev.quoin.backend.support;
     requires dev.quoin.cli;
     requires dev.quoin.core;
+    requires dev.quoin.etcd.files;
     requires dev.quoin.net;
     requires dev.quoin.seal;
     requires io.prometheus.metrics.core;

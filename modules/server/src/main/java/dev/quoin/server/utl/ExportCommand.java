@@ -81,7 +81,11 @@ final class ExportCommand {
                 with.plugins().choose(Kind.CONSENSUS, ConsensusProvider.class, member.consensus());
         boolean elsewhere = consensus.capabilities().contains(ConsensusCapability.LOG_ELSEWHERE);
         @Nullable Path walDir = given.path("wal-dir");
-        Path log = walDir == null ? source.log() : walDir;
+        Path log = walDir == null ? DataDirectory.logAt(dataDir) : walDir;
+        if (walDir == null && !elsewhere && !DataDirectory.isInUse(dataDir, log)) {
+            throw new ConfigException(
+                    "there is no log in " + log + ": if the member runs with --wal-dir, give the same --wal-dir here");
+        }
         DurableDirectories.create(target.path().resolve("member").resolve("snap"));
         DurableDirectories.create(target.path().resolve("member").resolve("wal"));
         Sealing sealing = MemberFlags.sealing(given);

@@ -1,5 +1,6 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.LogSeed;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.cli.command.Command;
@@ -7,9 +8,11 @@ import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.core.backup.EtcdDirectory;
 import dev.quoin.core.backup.Restored;
+import dev.quoin.etcd.files.wal.V2Keys;
 import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** {@code import}: converts an etcd member's data to Quoin's format. The member keeps its identity in the cluster. */
@@ -19,12 +22,14 @@ final class ImportCommand {
     static Command command(ToolContext with) {
         return new Command(
                         "import",
-                        "--from-etcd DIR --data-dir DIR [--backend NAME] [--from-wal-dir DIR] [--wal-dir DIR]",
+                        "--from-etcd DIR --data-dir DIR [--backend NAME] [--from-wal-dir DIR] [--wal-dir DIR]"
+                                + " [--discard-v2-keys]",
                         "Imports the data of a stopped etcd member (3.4 to 3.7). The source is not modified.")
                 .flags(
                         Flag.string("from-etcd", "", "the data directory of etcd"),
                         Flag.string(
                                 "from-wal-dir", "", "directory of etcd's write-ahead log, if not in that directory"),
+                        Flag.bool("discard-v2-keys", "import a member that has keys of the v2 API, which are lost"),
                         Flag.string("data-dir", "", "the new data directory"))
                 .flags(NewMember.flags())
                 .flags(MemberFlags.encryption())
@@ -36,7 +41,16 @@ final class ImportCommand {
         Path dataDir = given.required("data-dir");
         NewMember member = new NewMember(with.plugins(), dataDir, given);
         FileWork.done(() -> {
-            try (EtcdDirectory etcd = EtcdDirectory.open(from, given.path("from-wal-dir"))) {
+            Path snap = from.resolve("member").resolve("snap");
+            Path wal = walDirectory(given, from, snap);
+            try (EtcdDirectory etcd = EtcdDirectory.open(from, wal)) {
+                if (!given.on("discard-v2-keys")) {
+                    V2Keys.findAny(wal, snap).ifPresent(key -> {
+                        throw new ConfigException(from + " has keys of the v2 API, such as \"" + key
+                                + "\", which cannot be imported: copy them to the v3 API if you need them, then add"
+                                + " --discard-v2-keys");
+                    });
+                }
                 if (etcd.torn() != null) {
                     with.messages().println(etcd.torn());
                 }
@@ -53,6 +67,19 @@ final class ImportCommand {
                                 etcd.lastIndex());
             }
         });
+    }
+
+    private static Path walDirectory(ToolArguments given, Path from, Path snap) {
+        Path named = given.path("from-wal-dir");
+        if (named != null) {
+            return named;
+        }
+        Path usual = from.resolve("member").resolve("wal");
+        if (Files.isDirectory(snap) && !Files.isDirectory(usual)) {
+            throw new ConfigException(
+                    from + " has no member/wal: if etcd ran with --wal-dir, give that directory as --from-wal-dir");
+        }
+        return usual;
     }
 
     private static LogSeed fill(EtcdDirectory etcd, StorageBackend store, Path from, PrintStream messages)

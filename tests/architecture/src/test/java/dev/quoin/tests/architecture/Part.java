@@ -40,7 +40,7 @@ enum Part {
     CLI("dev.quoin.cli", 30, API),
     CTL("dev.quoin.ctl", 180, API, CLI, PROTOCOL, SEAL),
     TRAINING("dev.quoin.training", 9, CTL, PROTOCOL),
-    SERVER("dev.quoin.server", 200, API, CLI, CORE, BACKEND_SUPPORT, NET, SEAL),
+    SERVER("dev.quoin.server", 200, API, CLI, CORE, ETCD_FILES, BACKEND_SUPPORT, NET, SEAL),
     EMBEDDED("dev.quoin.embedded", 27, API, PROTOCOL, SERVER),
     JUNIT("dev.quoin.junit", 12, API, TESTKIT, EMBEDDED);
 

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.deployment.manual.Page;
+import dev.quoin.tests.deployment.manual.Step;
 import dev.quoin.tests.harness.BackgroundCommand;
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Peer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,13 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 class EtcdExchangeIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int NODES = 3;
+    private static final int PULL_FAILED = 42;
 
     private final BackgroundCommand[] running = new BackgroundCommand[NODES + 1];
 
     @TempDir
     private Path directory;
 
-    private Peer peer;
+    private String version;
     private StaticPod pod;
     private RunningMembers etcds;
     private RunningMembers quoins;
@@ -38,7 +43,8 @@ class EtcdExchangeIT {
     @BeforeEach
     void start() throws Exception {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
-        peer = Peer.require();
+        Peer peer = Peer.require();
+        version = peer.version();
         pod = new StaticPod(directory);
         etcds = new RunningMembers(peer.bin());
         quoins = new RunningMembers(Image.in(directory.resolve("image")).programs());
@@ -60,47 +66,60 @@ class EtcdExchangeIT {
 
     @Test
     void migratesTwoNodesAndRollsOneBack() throws Exception {
-        List<String> there = commands("quoinutl import");
-        List<String> back = commands("quoinutl export").stream()
-                .map(command -> command.replace("--etcd-version 3.6", "--etcd-version " + peer.version()))
-                .toList();
+        Step there = step("quoinutl import");
+        Step back = step("quoinutl export");
         ask(1, "put", "greeting", "hello");
         assertPrinted(there, "--to=quoin");
+
+        // If the image is not available, etcd keeps running.
+        assertThat(shell(1, String.join("\n", there.commands()), "missing").exitCode())
+                .isEqualTo(PULL_FAILED);
+        assertThat(pod.isWanted(1)).isTrue();
+
         for (int node = 1; node <= 2; node++) {
-            follow(there, node);
+            follow(there, node, StaticPod.QUOIN_IMAGE);
             pod.awaitReady(node, quoins);
         }
-        assertPrinted(back, "--to=etcd");
-        follow(back, 2);
+        assertPrinted(back, "--to=etcd", "--etcd-version=3.6");
+        follow(back, 2, StaticPod.ETCD_IMAGE);
         pod.awaitReady(2, etcds);
         assertThat(ask(2, "get", "greeting", "--consistency=s", "--print-value-only"))
                 .isEqualTo("hello\n");
     }
 
-    /** Returns the commands of the manual's code block that has a command with this prefix. */
-    private static List<String> commands(String one) throws IOException {
-        return Page.of("migration").section("With kubeadm").stream()
-                .map(step -> step.commands())
-                .filter(commands -> commands.stream().anyMatch(command -> command.startsWith(one)))
+    /** Returns the step of the manual that has a command with this prefix. */
+    private static Step step(String prefix) throws IOException {
+        return Page.of("migration").section("Migrate a kubeadm cluster").stream()
+                .filter(step -> step.commands().stream().anyMatch(command -> command.startsWith(prefix)))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** Asserts that migrate-cluster prints the commands, ignoring image tags. */
-    private void assertPrinted(List<String> commands, String to) {
-        assertThat(ask(3, "migrate-cluster", "--kubeadm", "--check", to).lines().map(String::strip))
-                .containsSubsequence(commands.stream()
-                        .map(command -> command.replaceFirst("(image: quoin:)[^|]*", "$1TAG"))
-                        .toList());
+    private void assertPrinted(Step step, String... flags) {
+        List<String> words = new ArrayList<>(List.of("migrate-cluster", "--kubeadm", "--check"));
+        words.addAll(List.of(flags));
+        assertThat(ask(3, words.toArray(String[]::new)).lines().map(Step::command))
+                .containsSubsequence(step.migrationCommands());
     }
 
-    private void follow(List<String> commands, int node) throws IOException {
-        for (String command : commands) {
-            quoins.command(List.of("sh", "-c", pod.here(node, command)))
-                    .run("", TIMEOUT)
+    private void follow(Step step, int node, String image) throws IOException {
+        for (String line : step.commands()) {
+            shell(node, Step.command(line).replace("--etcd-version 3.6", "--etcd-version " + version), image)
                     .expectSuccess();
             followManifest(node);
         }
+    }
+
+    /** Runs commands on a node whose container runtime has no images, and can pull any image but "missing". */
+    private CommandResult shell(int node, String commands, String image) {
+        String crictl = "crictl() { [ $1 != inspecti ] && { [ $2 != missing ] || return " + PULL_FAILED + "; }; }\n";
+        Command shell = quoins.command(List.of("sh", "-c", crictl + pod.here(node, commands)))
+                .with("image", image);
+        for (String flag : clientFlags(node)) {
+            String[] parts = flag.substring(2).split("=", 2);
+            shell.with("ETCDCTL_" + parts[0].replace('-', '_').toUpperCase(Locale.ROOT), parts[1]);
+        }
+        return shell.run("", TIMEOUT);
     }
 
     /** Starts or stops a node's pod when its manifest appears or disappears, as the kubelet does. */
@@ -116,19 +135,24 @@ class EtcdExchangeIT {
     /** Returns a node's command line. For etcd 3.5, it uses the alternative flags documented in the manifest. */
     private List<String> command(int node) throws IOException {
         List<String> words = new ArrayList<>(pod.command(node));
-        if (peer.version().equals("3.5")) {
+        if (version.equals("3.5")) {
             words.removeIf(word -> word.startsWith("--feature-gates") || word.startsWith("--watch-progress"));
             words.addAll(StaticPod.flagsOf35());
         }
         return words;
     }
 
-    private String ask(int node, String... words) {
-        List<String> command =
-                new ArrayList<>(List.of("quoinctl", "--endpoints=https://127.0.0.1:" + pod.client(node)));
-        command.addAll(pod.credentials());
+    private List<String> clientFlags(int node) {
+        List<String> flags = new ArrayList<>(pod.credentials());
+        flags.add("--endpoints=https://127.0.0.1:" + pod.client(node));
         // Test machines can be slow.
-        command.addAll(List.of("--dial-timeout=1m", "--command-timeout=1m"));
+        flags.addAll(List.of("--dial-timeout=1m", "--command-timeout=1m"));
+        return flags;
+    }
+
+    private String ask(int node, String... words) {
+        List<String> command = new ArrayList<>(List.of("quoinctl"));
+        command.addAll(clientFlags(node));
         command.addAll(List.of(words));
         return quoins.command(command).run("", TIMEOUT).expectSuccess().text();
     }

@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 final class StaticPod {
     static final Path FILE = Image.DEPLOY.resolve("kubernetes/static-pod.yaml");
 
+    static final String QUOIN_IMAGE = "registry.example.com/quoin/etcd:3.7.1-quoin.0.1.0";
+    static final String ETCD_IMAGE = "etcd:TAG";
     private static final int CLIENT = 2379;
     private static final int METRICS = 2381;
     private static final Pattern FLAG_OF_3_5 = Pattern.compile("--experimental-\\S+=\\S+");
@@ -35,7 +37,8 @@ final class StaticPod {
             Files.createDirectories(manifest(node).getParent());
             Files.createDirectory(directory.resolve("cp" + node + "/root"));
             Files.writeString(
-                    manifest(node), here(node, Files.readString(FILE)).replaceFirst("image: .*", "image: etcd:TAG"));
+                    manifest(node),
+                    here(node, Files.readString(FILE)).replaceFirst("image: .*", "image: " + ETCD_IMAGE));
         }
     }
 
@@ -50,7 +53,7 @@ final class StaticPod {
 
     /** Returns true if the node's manifest names a Quoin image. */
     boolean isQuoin(int node) throws IOException {
-        return Files.readString(manifest(node)).contains("image: quoin:");
+        return Files.readString(manifest(node)).contains("image: " + QUOIN_IMAGE);
     }
 
     /** Returns the command line of node 1, 2 or 3. */

@@ -100,6 +100,16 @@ record ClusterState(List<MemberState> members) {
                 .toList();
     }
 
+    /** Returns a line if an etcd member serves v2 keys, which a migration to Quoin would lose. */
+    List<String> v2Faults(Run run) {
+        return members.stream()
+                .filter(seen -> V2Data.isServedBy(run, seen))
+                .limit(1)
+                .map(seen -> seen.name() + " has keys of the v2 API, which are not migrated: copy them to the v3 API"
+                        + " if you need them, then add --discard-v2-keys")
+                .toList();
+    }
+
     /** Returns the oldest running etcd version, or else the cluster's version, as major.minor. */
     String etcdVersion() {
         return members.stream()

@@ -1,7 +1,5 @@
 package dev.quoin.ctl.command.migrate;
 
-import dev.quoin.ctl.client.RpcException;
-import dev.quoin.ctl.client.TlsException;
 import dev.quoin.ctl.run.Run;
 import dev.quoin.protocol.rpc.HashKVResponse;
 import java.util.ArrayList;
@@ -40,10 +38,8 @@ record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
         for (MemberState seen : members) {
             try {
                 hashes.add(seen.hash(run, revision));
-            } catch (TlsException e) {
+            } catch (MemberState.NoResponseException e) {
                 failures.add(seen.name() + " returned no hash: " + e.getMessage());
-            } catch (RpcException e) {
-                failures.add(seen.name() + " returned no hash: " + e.text());
             }
         }
         return new HashComparison(hashes, failures);

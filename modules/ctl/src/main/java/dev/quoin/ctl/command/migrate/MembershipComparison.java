@@ -1,7 +1,5 @@
 package dev.quoin.ctl.command.migrate;
 
-import dev.quoin.ctl.client.RpcException;
-import dev.quoin.ctl.client.TlsException;
 import dev.quoin.ctl.run.Run;
 import dev.quoin.protocol.rpc.MemberListResponse;
 import java.util.ArrayList;
@@ -33,10 +31,8 @@ final class MembershipComparison {
                 namesByView
                         .computeIfAbsent(describe(seen.memberList(run)), view -> new ArrayList<>())
                         .add(seen.name());
-            } catch (TlsException e) {
+            } catch (MemberState.NoResponseException e) {
                 found.add(seen.name() + " does not list its members: " + e.getMessage());
-            } catch (RpcException e) {
-                found.add(seen.name() + " does not list its members: " + e.text());
             }
         }
         if (namesByView.size() > 1) {

@@ -34,6 +34,7 @@ public final class MigrateClusterCommand {
                                 "etcd-version",
                                 "",
                                 "with --to=etcd, the oldest etcd that will run: 3.5, 3.6 or 3.7; by default the lowest version in the cluster"),
+                        Flag.bool("discard-v2-keys", "accept the loss of the keys of etcd's v2 API"),
                         Flag.bool("check", "report blocking problems and the next step, then exit"),
                         Flag.duration("step-timeout", "1h", "how long to wait for one member"))
                 .does(arguments -> migrate(new Run(arguments)));
@@ -48,19 +49,28 @@ public final class MigrateClusterCommand {
         if (!version.isEmpty() && (wanted != Program.ETCD || !version.matches("3\\.[567]"))) {
             throw ExitException.badArguments("--etcd-version must be 3.5, 3.6 or 3.7, and needs --to=etcd");
         }
+        boolean discardV2 = run.flags().on("discard-v2-keys");
+        if (discardV2 && wanted != Program.QUOIN) {
+            throw ExitException.badArguments("--discard-v2-keys needs --to=quoin");
+        }
         while (true) {
             ClusterState survey = ClusterState.of(run);
             run.out().println("The members:");
             survey.print(run);
             requireReady(survey.blockers(run));
             requireReady(survey.certificateFaults());
+            if (wanted == Program.QUOIN && !discardV2) {
+                requireReady(survey.v2Faults(run));
+            }
             MemberState next = survey.next(wanted);
             if (next == null) {
                 run.out().println("All members are " + wanted.text + ".");
                 return;
             }
-            MigrationStep.print(
-                    run, next, survey, wanted, supervisor, version.isEmpty() ? survey.etcdVersion() : version);
+            Supervisor.Commands commands = wanted == Program.QUOIN
+                    ? supervisor.toQuoin(discardV2 ? " --discard-v2-keys" : "")
+                    : supervisor.toEtcd(version.isEmpty() ? survey.etcdVersion() : version);
+            MigrationStep.print(run, next, survey, commands);
             if (run.flags().on("check")) {
                 return;
             }

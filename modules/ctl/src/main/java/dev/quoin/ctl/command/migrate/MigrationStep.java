@@ -4,34 +4,33 @@ import dev.quoin.cli.text.HumanBytes;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.run.Run;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Prints the commands that migrate one member. They are run on its machine, manually or by a script. */
 final class MigrationStep {
     private MigrationStep() {}
 
-    static void print(
-            Run run, MemberState member, ClusterState survey, Program wanted, Supervisor supervisor, String version) {
-        PrintStream out = run.out();
-        out.println();
-        out.println("On the machine of " + member.name() + ", "
-                + Raw.ofText(String.join(",", member.member().getPeerURLsList())) + ", with "
-                + HumanBytes.format(member.status().getDbSize()) + " free in /var/lib:");
-        out.println("  # continue only if these checks pass");
-        out.println("  " + freeSpaceCheck(member.status().getDbSize()));
-        if (wanted == Program.QUOIN) {
-            out.println("  " + supervisor.settingsCheck());
-        }
-        out.println("  # migrate the member");
+    /** Joins the commands with {@code &&}, so that a shell stops at the first failure even if they are pasted. */
+    static void print(Run run, MemberState member, ClusterState survey, Supervisor.Commands commands) {
+        List<String> lines = new ArrayList<>();
+        lines.add(freeSpaceCheck(member.status().getDbSize()));
+        lines.addAll(commands.checks());
         if (member.isLeader() && survey.members().size() > 1) {
             MemberState other = survey.members().stream()
                     .filter(seen -> !seen.isLeader())
                     .findFirst()
                     .orElseThrow();
-            out.println(
-                    "  quoinctl move-leader " + Long.toHexString(other.member().getID()));
+            lines.add("quoinctl move-leader " + Long.toHexString(other.member().getID()));
         }
-
-        supervisor.commands(wanted, version).forEach(command -> out.println("  " + command));
+        lines.addAll(commands.changes());
+        PrintStream out = run.out();
+        out.println();
+        out.println("On the machine of " + member.name() + ", "
+                + Raw.ofText(String.join(",", member.member().getPeerURLsList())) + ", with "
+                + HumanBytes.format(member.status().getDbSize()) + " free in /var/lib:");
+        out.println("  # " + commands.preparation());
+        out.println("  " + String.join(" &&\n  ", lines));
         if (survey.members().size() == 1) {
             out.println("The cluster is unavailable during this step, because it has no other member.");
         }

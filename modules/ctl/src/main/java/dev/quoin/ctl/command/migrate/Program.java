@@ -1,8 +1,10 @@
 package dev.quoin.ctl.command.migrate;
 
+import com.google.protobuf.Message;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.run.Run;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.health.HealthCheckRequest;
 import dev.quoin.protocol.health.HealthCheckResponse;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -28,10 +30,30 @@ public enum Program {
             client.call(EtcdMethods.HEALTH_CHECK, request, HealthCheckResponse.class, run.freshLimit());
             return QUOIN;
         } catch (RpcException e) {
-            if (e.isTimeout()) {
-                throw e;
+            if (e.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)) {
+                return ofLearner(client, run);
             }
-            return ETCD;
+            if (e.isNotFound() || e.isUnimplemented()) {
+                return ETCD;
+            }
+            throw e;
+        }
+    }
+
+    /** A learner refuses every method that it knows, including health checks. Only Quoin knows this method. */
+    private static Program ofLearner(Client client, Run run) throws RpcException {
+        try {
+            client.call(
+                    EtcdMethods.WATCHERS_LIST, EtcdMethods.WATCHERS_LIST.request(), Message.class, run.freshLimit());
+            return QUOIN;
+        } catch (RpcException e) {
+            if (e.isUnimplemented()) {
+                return ETCD;
+            }
+            if (e.isRefusal() || e.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)) {
+                return QUOIN;
+            }
+            throw e;
         }
     }
 }

@@ -1,67 +1,105 @@
 package dev.quoin.ctl.command.migrate;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** The system that starts and stops members. Its commands are those of docs/migration.md. */
 enum Supervisor {
-    /** Separate services for etcd and Quoin, each with its own data directory. */
+    /**
+     * Separate services for etcd and Quoin, each with its own data directory. The {@code member} directory that is left
+     * behind is replaced by a file. Without that file, the old program could start with stale data or with none.
+     */
     SYSTEMD {
         @Override
-        String settingsCheck() {
-            return "(set -a; . /etc/quoin/member.env; quoin config --check)";
+        Commands toQuoin(String importFlags) {
+            return new Commands(
+                    "Write /etc/quoin/member.env first, and replace /var/lib/etcd if etcd uses another directory.",
+                    List.of("(cd /; set -a; . /etc/quoin/member.env; runuser -u quoin -- quoin config --check)"),
+                    List.of(
+                            "systemctl disable --now etcd",
+                            "quoinutl import --from-etcd /var/lib/etcd --data-dir /var/lib/quoin" + importFlags,
+                            "mv -T --backup=numbered /var/lib/etcd/member /var/lib/etcd/member.old",
+                            "echo 'This member runs Quoin.' >/var/lib/etcd/member",
+                            "chown -R quoin: /var/lib/quoin",
+                            "systemctl enable --now quoin"));
         }
 
         @Override
-        List<String> commands(Program wanted, String version) {
-            return wanted == Program.QUOIN
-                    ? List.of(
-                            "systemctl stop etcd",
-                            "quoinutl import --from-etcd /var/lib/etcd --data-dir /var/lib/quoin",
-                            "systemctl start quoin")
-                    : List.of(
-                            "systemctl stop quoin",
-                            "mv /var/lib/etcd /var/lib/etcd.old",
-                            "quoinutl export --data-dir /var/lib/quoin --to-etcd /var/lib/etcd --etcd-version "
+        Commands toEtcd(String version) {
+            return new Commands(
+                    "Replace /var/lib/etcd if etcd uses another directory.",
+                    List.of(),
+                    List.of(
+                            "systemctl disable --now quoin",
+                            "quoinutl export --data-dir /var/lib/quoin --to-etcd /var/lib/etcd/new --etcd-version "
                                     + version,
+                            "rm -f /var/lib/etcd/member",
+                            "mv -T /var/lib/etcd/new/member /var/lib/etcd/member",
+                            "rmdir /var/lib/etcd/new",
+                            "mv -T --backup=numbered /var/lib/quoin/member /var/lib/quoin/member.old",
+                            "echo 'This member runs etcd.' >/var/lib/quoin/member",
                             "chown -R etcd: /var/lib/etcd",
-                            "systemctl start etcd");
+                            "systemctl enable --now etcd"));
         }
     },
-    /** A static pod that uses the same data directory path for both programs. */
+
+    /** A static pod that uses the same data directory for both programs. Neither program starts on the other's data. */
     KUBEADM {
         @Override
-        String settingsCheck() {
-            return "quoin config --check $(sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/etcd.yaml) --data-dir=/var/lib/quoin";
+        Commands toQuoin(String importFlags) {
+            return new Commands(
+                    "Set the shell variable image to Quoin's image first, and name that image in kubeadm-config.",
+                    List.of(
+                            IMAGE_CHECK,
+                            "quoin config --check $(sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/etcd.yaml)"
+                                    + " --data-dir=/var/lib/etcd.new"),
+                    replacePod("quoinutl import --from-etcd /var/lib/etcd --data-dir /var/lib/etcd.new" + importFlags));
         }
 
         @Override
-        List<String> commands(Program wanted, String version) {
-            List<String> commands = new ArrayList<>(List.of(
+        Commands toEtcd(String version) {
+            return new Commands(
+                    "Set the shell variable image to etcd's image first, and remove Quoin's image from kubeadm-config.",
+                    List.of(IMAGE_CHECK),
+                    replacePod("quoinutl export --data-dir /var/lib/etcd --to-etcd /var/lib/etcd.new --etcd-version "
+                            + version));
+        }
+
+        private static List<String> replacePod(String conversion) {
+            return List.of(
                     "mv /etc/kubernetes/manifests/etcd.yaml /root/etcd.yaml",
-                    "while [ -n \"$(crictl ps -q --name '^etcd$')\" ]; do sleep 1; done"));
-            if (wanted == Program.QUOIN) {
-                commands.add("mv -T /var/lib/etcd /var/lib/etcd.old");
-                commands.add("quoinutl import --from-etcd /var/lib/etcd.old --data-dir /var/lib/etcd");
-                commands.add("sed -i.old 's|image: .*|image: quoin:TAG|' /root/etcd.yaml");
-            } else {
-                commands.add("mv -T /var/lib/etcd /var/lib/quoin.old");
-                commands.add("quoinutl export --data-dir /var/lib/quoin.old --to-etcd /var/lib/etcd --etcd-version "
-                        + version);
-                commands.add("sed -i \"s|image: .*|$(grep -o 'image: .*' /root/etcd.yaml.old)|\" /root/etcd.yaml");
-            }
-            commands.add("mv /root/etcd.yaml /etc/kubernetes/manifests/etcd.yaml");
-            return commands;
+                    "while [ -n \"$(crictl ps -q --name '^etcd$')\" ]; do sleep 1; done",
+                    conversion,
+                    "mv -T --backup=numbered /var/lib/etcd/member /var/lib/etcd.old",
+                    "mv -T /var/lib/etcd.new/member /var/lib/etcd/member",
+                    "sync -f /var/lib/etcd",
+                    "sed -i \"s|image: .*|image: $image|\" /root/etcd.yaml",
+                    "mv /root/etcd.yaml /etc/kubernetes/manifests/etcd.yaml");
         }
     };
 
-    /** Returns the command that checks the member's flags and certificates with Quoin while etcd still runs. */
-    abstract String settingsCheck();
+    private static final String IMAGE_CHECK =
+            "{ crictl inspecti \"${image:?}\" >/dev/null || crictl pull \"$image\"; }";
 
     /**
-     * Returns the commands that switch a member to the wanted program.
+     * The shell commands that switch one member to the other program.
+     *
+     * @param preparation what the operator must do first
+     * @param checks commands that run while the member still serves
+     * @param changes commands that stop, convert and start the member
+     */
+    record Commands(String preparation, List<String> checks, List<String> changes) {}
+
+    /**
+     * Returns the commands that switch a member to Quoin.
+     *
+     * @param importFlags additional flags for {@code quoinutl import}, each with a leading space
+     */
+    abstract Commands toQuoin(String importFlags);
+
+    /**
+     * Returns the commands that switch a member to etcd.
      *
      * @param version the target etcd version, as major.minor
      */
-    abstract List<String> commands(Program wanted, String version);
+    abstract Commands toEtcd(String version);
 }

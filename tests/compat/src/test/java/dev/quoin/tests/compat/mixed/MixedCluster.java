@@ -34,6 +34,7 @@ final class MixedCluster implements AutoCloseable {
     private final Map<String, Node> nodes = new TreeMap<>();
     private final Map<String, Path> data = new TreeMap<>();
     private boolean encrypted;
+    private boolean sharedClientUrl;
     private int directories;
     /** The etcd version, in the format of {@code quoinutl export}. */
     private String version = "3.7";
@@ -46,6 +47,11 @@ final class MixedCluster implements AutoCloseable {
     /** Enables peer TLS. */
     void encrypt() {
         encrypted = true;
+    }
+
+    /** Makes all members advertise the client URL of the first one, as {@code 0.0.0.0} does on its machine. */
+    void shareClientUrl() {
+        sharedClientUrl = true;
     }
 
     /**
@@ -88,7 +94,9 @@ final class MixedCluster implements AutoCloseable {
                 .map(place -> place.getKey() + "=" + peerUrl(place.getValue()))
                 .collect(Collectors.joining(","));
         String own = peerUrl(portsByName.get(name));
+        Ports advertised = sharedClientUrl ? portsByName.values().iterator().next() : portsByName.get(name);
         return NodeSpec.on(portsByName.get(name), program, data.get(name))
+                .flag("--advertise-client-urls", advertised.clientUrl())
                 .flag("--name", name)
                 .flag("--listen-peer-urls", own)
                 .flag("--initial-advertise-peer-urls", own)
@@ -100,9 +108,21 @@ final class MixedCluster implements AutoCloseable {
 
     /** Adds a learner, starts it, and promotes it once it has caught up. */
     void join(String name) {
-        Ports place = Ports.free();
         String asked = endpoints();
-        List<String> adding = words(asked, "member", "add", name, "--learner", "--peer-urls=" + peerUrl(place));
+        String id = addLearner(name);
+        until(
+                name + " is promoted",
+                () -> new Command(words(asked, "member", "promote", id))
+                                .run("", TIMEOUT)
+                                .exitCode()
+                        == 0);
+        nodes.get(name).awaitReady();
+    }
+
+    /** Adds a learner and launches it. Returns its ID. */
+    String addLearner(String name) {
+        Ports place = Ports.free();
+        List<String> adding = words(endpoints(), "member", "add", name, "--learner", "--peer-urls=" + peerUrl(place));
         List<CommandResult> added = new ArrayList<>();
         // etcd rejects membership changes until it has been connected to its peers for a few seconds.
         until(name + " is added", () -> {
@@ -112,14 +132,7 @@ final class MixedCluster implements AutoCloseable {
         portsByName.put(name, place);
         data.put(name, directory());
         nodes.put(name, spec(name, program(name), "existing").launch());
-        String id = added.getLast().text().replaceAll("(?s)^Member\\s+([0-9a-f]+).*", "$1");
-        until(
-                name + " is promoted",
-                () -> new Command(words(asked, "member", "promote", id))
-                                .run("", TIMEOUT)
-                                .exitCode()
-                        == 0);
-        nodes.get(name).awaitReady();
+        return added.getLast().text().replaceAll("(?s)^Member\\s+([0-9a-f]+).*", "$1");
     }
 
     /** Removes a member and waits for it to exit. */
@@ -191,6 +204,24 @@ final class MixedCluster implements AutoCloseable {
                 .run("", TIMEOUT)
                 .expectSuccess()
                 .text();
+    }
+
+    /** Runs a command with the given members as its endpoints. */
+    CommandResult quoinctlThrough(List<String> names, String... arguments) {
+        String endpoints = names.stream()
+                .map(name -> portsByName.get(name).clientEndpoint())
+                .collect(Collectors.joining(","));
+        return new Command(words(endpoints, arguments)).run("", TIMEOUT);
+    }
+
+    /** Kills a member that was removed from the cluster. */
+    void forget(String name) {
+        nodes.remove(name).close();
+        portsByName.remove(name);
+    }
+
+    Node node(String name) {
+        return nodes.get(name);
     }
 
     /** Starts a background command with only one member as its endpoint. */

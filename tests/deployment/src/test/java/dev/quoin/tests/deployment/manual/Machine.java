@@ -17,39 +17,58 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Simulates a machine from the manual. A directory is its root, with Quoin in {@code /opt/quoin}. One shell stays open,
- * so that variables persist between steps, and exits when a command fails.
+ * Simulates a machine from the manual. A directory is its root, with the files of the Debian package. One shell stays
+ * open, so that variables persist between steps, and exits when a command fails.
  */
 final class Machine implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Path LAYOUT = Path.of("../../distribution/packages/debian/layout");
+    private static final String SYSTEMCTL = "-- systemctl ";
+    private static final String END = "-- end";
+
+    /**
+     * Replaces the commands that need a real machine. {@code systemctl} prints its arguments for this class, and waits
+     * for a line in reply. Remote copies become local copies, and service users do not exist.
+     */
+    private static final String SUBSTITUTES = """
+            exec 2>&1 3<&0 4>&1
+            systemctl() { printf '\\n%s\\n' "-- systemctl $*" >&4; read -r reply <&3; }
+            scp() { cp "$@"; }
+            runuser() { shift 3; "$@"; }
+            chown() { :; }
+            useradd() { :; }""";
 
     private final String name;
     private final PathMapper pathMapper;
     private final Services services;
     private final BackgroundCommand shell;
-    private int typed;
+    private int scripts;
+    private int linesRead;
 
     Machine(String name, PathMapper pathMapper) throws IOException {
         this.name = name;
         this.pathMapper = pathMapper;
         this.services = new Services(pathMapper, name);
         Path root = Files.createDirectories(pathMapper.root(name));
-        for (String directory : List.of("bin", "etc/default", "etc/quoin", "opt", "var/lib", "../backup")) {
+        for (String directory :
+                List.of("etc/default", "etc/systemd/system", "opt", "usr/local/bin", "var/lib/quoin", "../backup")) {
             Files.createDirectories(root.resolve(directory));
         }
+        new Command(List.of(LAYOUT.toString(), root.toString()))
+                .run("", TIMEOUT)
+                .expectSuccess();
         Path distribution = ServerProgram.underTest().executable().getParent().getParent();
-        Files.createSymbolicLink(root.resolve("opt/quoin"), distribution);
-        // Remote copies become local copies. Service users do not exist here, so chown does nothing.
-        Files.createSymbolicLink(root.resolve("bin/scp"), Path.of("/bin/cp"));
-        Files.createSymbolicLink(root.resolve("bin/chown"), Path.of("/bin/true"));
+        Files.createSymbolicLink(root.resolve("usr/lib/quoin"), distribution);
         shell = new Command(List.of("sh", "-e"))
-                .with("PATH", root.resolve("bin") + ":" + root.resolve("opt/quoin/bin") + ":" + System.getenv("PATH"))
+                .with(
+                        "PATH",
+                        root.resolve("usr/local/bin") + ":" + root.resolve("usr/bin") + ":" + System.getenv("PATH"))
                 .with("QUOINCTL_CONTEXTS", contexts(root).toString())
                 // Test machines can be slow.
                 .with("ETCDCTL_DIAL_TIMEOUT", "30s")
                 .with("ETCDCTL_COMMAND_TIMEOUT", "30s")
                 .background();
-        shell.type("exec 2>&1; cd '" + root + "'");
+        shell.type(SUBSTITUTES + "\ncd '" + root + "'");
     }
 
     /** Writes a quoinctl context that makes the machine's own member the default endpoint. */
@@ -63,40 +82,44 @@ final class Machine implements AutoCloseable {
                         + pathMapper.on(name, "127.0.0.1:2379") + "\"]}}}");
     }
 
-    /** Runs the commands of a step and compares their output with the page. */
-    void run(Step step) throws IOException {
-        StringBuilder commands = new StringBuilder();
-        int before = shell.output().soFar().size();
-        for (String line : step.commands()) {
-            if (line.startsWith("systemctl ")) {
-                type(commands.toString());
-                commands.setLength(0);
-                String[] words = line.split("\\s+");
-                services.control(words[1], words[2]);
+    /** Runs the commands of a step, compares their output with the page, and returns it. */
+    String run(Step step) throws IOException {
+        // Source the commands from a file, so that none of them reads later commands from stdin.
+        Path script = Files.writeString(
+                pathMapper.root(name).resolve("commands-" + ++scripts),
+                pathMapper.on(name, String.join("\n", step.commands()) + "\n"));
+        shell.type(". '" + script + "' </dev/null; printf '\\n%s\\n' '" + END + "'");
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        StringBuilder printed = new StringBuilder();
+        for (String line = nextLine(deadline); !line.equals(END); line = nextLine(deadline)) {
+            if (line.startsWith(SYSTEMCTL)) {
+                services.control(List.of(line.substring(SYSTEMCTL.length()).split(" ")));
+                shell.type("done");
             } else {
-                commands.append(line).append('\n');
+                printed.append(line).append('\n');
             }
         }
-        type(commands.toString());
-        List<String> output = shell.output().soFar();
-        String printed = String.join("\n", output.subList(before, output.size()));
         for (String line : step.shown()) {
             assertThat(printed).containsPattern(pattern(pathMapper.on(name, line)));
         }
+        return printed.toString();
+    }
+
+    private String nextLine(long deadline) {
+        Duration left = Duration.ofNanos(deadline - System.nanoTime());
+        assertThat(left)
+                .as("time left for the commands on %s: %s", name, shell.output().soFar())
+                .isPositive();
+        shell.output().awaitCount(linesRead + 1, left);
+        return shell.output().soFar().get(linesRead++);
     }
 
     private static String pattern(String shown) {
         return Arrays.stream(shown.split("…", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
     }
 
-    /** Sources the commands from a file, so that none of them reads later commands from stdin. */
-    private void type(String commands) throws IOException {
-        String end = "-- end of " + ++typed;
-        Path file =
-                Files.writeString(pathMapper.root(name).resolve("commands-" + typed), pathMapper.on(name, commands));
-        shell.type(". '" + file + "' </dev/null");
-        shell.type("echo '" + end + "'");
-        shell.output().awaitLine(end::equals, TIMEOUT, "the end of these commands on " + name + ":\n" + commands);
+    Services services() {
+        return services;
     }
 
     String logTail() {

@@ -1,6 +1,7 @@
 package dev.quoin.tests.deployment.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.Peer;
@@ -18,11 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the commands on the manual's pages in order, on simulated machines. Most pages start from the three-member
- * cluster that {@code docs/cluster.md} bootstraps.
+ * Runs the commands on the manual's pages in order, on simulated machines that have the Debian package. Most pages
+ * start from the three-member cluster that {@code docs/cluster.md} bootstraps.
  */
 class ManualIT {
-    private static final String BOOTSTRAP_SECTION = "Found a cluster";
+    private static final String BOOTSTRAP_SECTION = "Bootstrap a cluster";
+    private static final List<String> MEMBERS = List.of("m1", "m2", "m3");
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
 
     @TempDir
@@ -44,28 +46,30 @@ class ManualIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"recovery", "monitoring", "tuning", "backends", "security"})
+    @ValueSource(strings = {"recovery", "security"})
     void pagesForThreeMembers(String name) throws IOException {
         run(Page.of("cluster").section(BOOTSTRAP_SECTION));
         run(Page.of(name).steps());
     }
 
-    /** The archives of both versions contain the current distribution. */
+    /**
+     * These pages share one cluster, because none depends on what an earlier one changes. The installation page
+     * switches the machines to archives, which contain the current distribution under both version numbers.
+     */
     @Test
-    void install() throws IOException {
+    void maintenancePages() throws IOException {
         run(Page.of("cluster").section(BOOTSTRAP_SECTION));
+        for (String name : List.of("faq", "monitoring", "tuning")) {
+            run(Page.of(name).steps());
+        }
         for (String version : List.of("0.1.0", "0.2.0")) {
             String tree = "quoin-" + version;
             List<String> pack = List.of(
-                    "ln -s $(readlink -f opt/quoin) " + tree, "tar -czf " + tree + "-linux-x86_64.tar.gz " + tree);
-            run(List.of(new Step("archives", 0, List.copyOf(machines.keySet()), pack, List.of())));
+                    "ln -s $(readlink -f /usr/lib/quoin) " + tree, "tar -czf " + tree + "-linux-x86_64.tar.gz " + tree);
+            run(List.of(new Step("archives", 0, MEMBERS, pack, List.of())));
         }
         run(Page.of("install").steps());
-    }
-
-    @Test
-    void questions() throws IOException {
-        run(Page.of("faq").steps());
+        run(Page.of("backends").steps());
     }
 
     @Test
@@ -84,34 +88,81 @@ class ManualIT {
     @Test
     void migration() throws IOException {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
+        String unit = "Type=notify\nEnvironmentFile=/etc/default/etcd\nExecStart="
+                + Peer.require().etcd();
+        for (String name : MEMBERS) {
+            machine(name);
+            Files.writeString(directory.resolve(name + "/usr/lib/systemd/system/etcd.service"), unit);
+        }
         for (Step step : Page.of("cluster").section(BOOTSTRAP_SECTION)) {
             run(List.of(step.edited(line -> line.replace("QUOIN_", "ETCD_")
                     .replace("/etc/quoin/member.env", "/etc/default/etcd")
                     .replace("/var/lib/quoin", "/var/lib/etcd")
-                    .replace("start quoin", "start etcd"))));
+                    .replaceFirst("^(systemctl .*) quoin$", "$1 etcd"))));
         }
-        run(Page.of("migration").steps().stream()
-                .filter(step -> !step.section().equals("With kubeadm"))
-                .toList());
+        Page page = Page.of("migration");
+        run(page.section("Rehearse with a snapshot"));
+        run(page.section("Prepare the machines"));
+
+        assertPrinted(page.section("Migrate the members"), "--to=quoin");
+        run(page.section("Migrate the members"));
+        assertOnlyProgramAfterReboot("quoin", "etcd");
+
+        assertPrinted(page.section("Roll back to etcd"), "--to=etcd --etcd-version=3.5");
+        run(page.section("Roll back to etcd"));
+        assertOnlyProgramAfterReboot("etcd", "quoin");
+        run(page.section("Clean up"));
     }
 
-    private void run(List<Step> steps) throws IOException {
+    /** Asserts that {@code migrate-cluster} prints the commands of the section's first step. */
+    private void assertPrinted(List<Step> section, String flags) throws IOException {
+        assertThat(run("m1", "quoinctl migrate-cluster --check " + flags)
+                        .lines()
+                        .map(Step::command))
+                .containsSubsequence(section.getFirst().migrationCommands());
+    }
+
+    /** Cuts the power of all members, and checks that only one program starts and that it has the latest write. */
+    private void assertOnlyProgramAfterReboot(String current, String former) throws IOException {
+        run("m1", "quoinctl put program " + current);
+        MEMBERS.forEach(name -> machines.get(name).services().powerOff());
+        assertThatThrownBy(() -> machine("m1").services().control(List.of("start", former)))
+                .hasMessageContaining("ended before readiness")
+                .hasMessageContaining("var/lib/" + former);
+        for (String name : MEMBERS) {
+            assertThat(machine(name).services().boot()).containsExactly(current);
+        }
+        for (String name : MEMBERS) {
+            machine(name).services().control(List.of("start", current));
+        }
+        assertThat(run("m1", "quoinctl get program --print-value-only")).startsWith(current);
+    }
+
+    private Machine machine(String name) throws IOException {
         if (pathMapper == null) {
             pathMapper = new PathMapper(directory);
         }
+        if (!machines.containsKey(name)) {
+            machines.put(name, new Machine(name, pathMapper));
+        }
+        return machines.get(name);
+    }
+
+    private String run(String name, String command) throws IOException {
+        return run(machine(name), new Step(command, 0, List.of(name), List.of(command), List.of()));
+    }
+
+    private void run(List<Step> steps) throws IOException {
         for (Step step : steps) {
             for (String name : step.machines()) {
-                if (!machines.containsKey(name)) {
-                    machines.put(name, new Machine(name, pathMapper));
-                }
-                run(machines.get(name), step);
+                run(machine(name), step);
             }
         }
     }
 
-    private void run(Machine machine, Step step) throws IOException {
+    private String run(Machine machine, Step step) throws IOException {
         try {
-            machine.run(step);
+            return machine.run(step);
         } catch (AssertionError e) {
             String logs = machines.values().stream().map(Machine::logTail).reduce("", String::concat);
             throw new AssertionError(

@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
  * Parses the shell commands from the {@code sh} code blocks of a manual page.
  *
  * <p>A line such as {@code # on m2 and m3} selects the machines for the following commands, and {@code # on each
- * machine} selects all three. The default is m1. A following block without a language has the expected output.
+ * machine} selects m1 to m3. The default is m1. A following block without a language has the expected output.
  */
 public final class Page {
     private static final Path FOLDER = Path.of("../../docs");
     private static final String FENCE = "```";
-    private static final Pattern WHERE = Pattern.compile("# on (each machine|m\\d.*)");
-    private static final Pattern NAME = Pattern.compile("\\bm\\d\\b");
+    private static final Pattern WHERE = Pattern.compile("# on (each machine|admin|m\\d.*)");
+    private static final Pattern NAME = Pattern.compile("\\b(m\\d|admin)\\b");
     private static final List<String> ALL = List.of("m1", "m2", "m3");
 
     private final List<Step> steps = new ArrayList<>();
@@ -56,7 +56,12 @@ public final class Page {
 
     /** Returns the steps under a heading. */
     public List<Step> section(String heading) {
-        return steps.stream().filter(step -> step.section().equals(heading)).toList();
+        List<Step> found =
+                steps.stream().filter(step -> step.section().equals(heading)).toList();
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("no commands under the heading " + heading);
+        }
+        return found;
     }
 
     private void commands(int first, List<String> block) {

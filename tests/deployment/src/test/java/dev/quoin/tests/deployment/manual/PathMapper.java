@@ -15,7 +15,8 @@ final class PathMapper {
     /** Matches only the manual's ports, which have four digits. Test ports have five. */
     private static final Pattern ADDRESS = Pattern.compile("\\b(10\\.0\\.0\\.(\\d)|127\\.0\\.0\\.1):(\\d{4})\\b");
 
-    private static final Pattern FOLDER = Pattern.compile("(?<![\\w./-])/(etc|opt|var/lib|backup)\\b");
+    private static final Pattern FOLDER =
+            Pattern.compile("(?<![\\w./-])/(etc|opt|usr/lib/quoin|usr/local/bin|var/lib|backup)\\b");
     private static final Pattern REMOTE = Pattern.compile("\\b10\\.0\\.0\\.(\\d):/");
 
     private final Path directory;

@@ -2,54 +2,133 @@ package dev.quoin.tests.deployment.manual;
 
 import dev.quoin.tests.harness.BackgroundCommand;
 import dev.quoin.tests.harness.Command;
-import dev.quoin.tests.harness.Peer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
-/** Simulates {@code systemctl} for one machine. Each service is configured only by its environment file. */
+/** Simulates systemd for one machine. A service is configured only by its installed unit file. */
 final class Services implements AutoCloseable {
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final int TAIL_LINES = 8;
 
     private final PathMapper pathMapper;
     private final String machine;
     private final Map<String, BackgroundCommand> running = new LinkedHashMap<>();
+    private final Set<String> enabled = new LinkedHashSet<>();
 
     Services(PathMapper pathMapper, String machine) {
         this.pathMapper = pathMapper;
         this.machine = machine;
     }
 
-    void control(String action, String service) throws IOException {
+    /** Runs {@code systemctl} with these arguments, and throws an {@link AssertionError} if it would fail. */
+    void control(List<String> arguments) throws IOException {
+        String service = arguments.getLast();
+        boolean now = arguments.contains("--now");
+        boolean block = !arguments.contains("--no-block");
+        switch (arguments.getFirst()) {
+            case "start" -> start(service, block);
+            case "stop" -> stop(service);
+            case "restart" -> {
+                stop(service);
+                start(service, block);
+            }
+            case "enable" -> {
+                enabled.add(service);
+                if (now) {
+                    start(service, block);
+                }
+            }
+            case "disable" -> {
+                enabled.remove(service);
+                if (now) {
+                    stop(service);
+                }
+            }
+            case "daemon-reload" -> {
+                // Unit files are read at each start.
+            }
+            default -> throw new IllegalArgumentException("systemctl " + arguments);
+        }
+    }
+
+    /** Kills all services, as a power failure does. */
+    void powerOff() {
+        for (BackgroundCommand service : running.values()) {
+            Optional<ProcessHandle> process = ProcessHandle.of(service.pid())
+                    .filter(handle -> handle.parent().equals(Optional.of(ProcessHandle.current())));
+            service.close();
+            process.ifPresent(handle -> handle.onExit().join());
+        }
+        running.clear();
+    }
+
+    /** Starts the enabled services, and returns their names. */
+    Set<String> boot() throws IOException {
+        for (String service : enabled) {
+            start(service, false);
+        }
+        return Set.copyOf(enabled);
+    }
+
+    private void stop(String service) {
         BackgroundCommand previous = running.remove(service);
         if (previous != null) {
             previous.end();
         }
-        switch (action) {
-            case "start", "restart" -> running.put(service, start(service));
-            case "stop" -> {
-                // The service was already stopped above.
+    }
+
+    private void start(String service, boolean block) throws IOException {
+        if (!running.containsKey(service)) {
+            running.put(service, command(service).background());
+        }
+        if (block && values(service, "Type").contains("notify")) {
+            // Both programs log this line when they notify systemd.
+            try {
+                running.get(service)
+                        .errors()
+                        .awaitLine(line -> line.contains("ready to serve client requests"), START_TIMEOUT, "readiness");
+            } catch (AssertionError e) {
+                stop(service);
+                throw e;
             }
-            default -> throw new IllegalArgumentException("systemctl " + action);
         }
     }
 
-    private BackgroundCommand start(String service) throws IOException {
-        Path root = pathMapper.root(machine);
-        boolean etcd = service.equals("etcd");
-        Path program = etcd ? Peer.require().etcd() : root.resolve("opt/quoin/bin/quoin");
-        Path settings = root.resolve(etcd ? "etc/default/etcd" : "etc/quoin/member.env");
-        // Map the values that came from shell variables too, so that commands and the service agree.
-        Files.writeString(settings, pathMapper.on(machine, Files.readString(settings)));
-        Command command = new Command(List.of(program.toString()));
-        for (String line : Files.readAllLines(settings)) {
-            String[] variable = line.split("=", 2);
-            command.with(variable[0], variable[1].replaceAll("^\"|\"$", ""));
+    private Command command(String service) throws IOException {
+        Command command = new Command(List.of(
+                pathMapper.on(machine, values(service, "ExecStart").getFirst()).split(" ")));
+        for (String name : values(service, "EnvironmentFile")) {
+            boolean optional = name.startsWith("-");
+            Path file = Path.of(pathMapper.on(machine, optional ? name.substring(1) : name));
+            if (optional && !Files.exists(file)) {
+                continue;
+            }
+            // Map the values that came from shell variables too, so that commands and the service agree.
+            Files.writeString(file, pathMapper.on(machine, Files.readString(file)));
+            for (String line : Files.readAllLines(file)) {
+                String[] variable = line.split("=", 2);
+                command.with(variable[0], variable[1].replaceAll("^\"|\"$", ""));
+            }
         }
-        return command.background();
+        return command;
+    }
+
+    /** Returns the values of a unit's key. The administrator's unit takes precedence over that of a package. */
+    private List<String> values(String service, String key) throws IOException {
+        Path own = pathMapper.root(machine).resolve("etc/systemd/system/" + service + ".service");
+        Path packaged = pathMapper.root(machine).resolve("usr/lib/systemd/system/" + service + ".service");
+        return Files.readAllLines(Files.exists(own) ? own : packaged).stream()
+                .filter(line -> line.startsWith(key + "="))
+                .map(line -> line.substring(key.length() + 1))
+                .toList();
     }
 
     /** Returns the tail of each service's log, for failure messages. */
@@ -66,6 +145,6 @@ final class Services implements AutoCloseable {
 
     @Override
     public void close() {
-        running.values().forEach(BackgroundCommand::close);
+        powerOff();
     }
 }

@@ -14,6 +14,19 @@ import java.util.function.UnaryOperator;
  */
 public record Step(String section, int line, List<String> machines, List<String> commands, List<String> shown) {
 
+    /** Returns a line without its indentation and without the operator that joins it to the next line. */
+    public static String command(String line) {
+        return line.strip().replaceFirst(" &&$", "");
+    }
+
+    /** Returns the commands that {@code migrate-cluster} must print too: all except the checks that it does itself. */
+    public List<String> migrationCommands() {
+        return commands.stream()
+                .map(Step::command)
+                .filter(command -> !command.contains("quoinctl "))
+                .toList();
+    }
+
     /** Returns a copy with each command edited. */
     Step edited(UnaryOperator<String> edit) {
         return new Step(section, line, machines, commands.stream().map(edit).toList(), shown);
