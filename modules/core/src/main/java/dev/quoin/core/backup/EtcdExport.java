@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.quoin.api.consensus.LogReader;
 import dev.quoin.api.consensus.LoggedEntry;
 import dev.quoin.api.consensus.Membership;
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.cluster.ClusterTable;
@@ -77,6 +78,8 @@ public final class EtcdExport {
                 export.snapshot(snap);
             }
             export.log(wal);
+            Fsync.directory(snap);
+            Fsync.directory(wal);
         }
     }
 

@@ -33,11 +33,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,6 +204,28 @@ class ImportedMembershipTest {
         assertThatThrownBy(() -> EtcdExport.run(backend, new EmptyLog(), owner, directory, "3.5.0", (bytes, of) -> {}))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("Raft voters [1] differ from the voting members [1, 2, 3]");
+    }
+
+    /** Without the directory syncs, a power loss after a successful export could remove its files. */
+    @Test
+    void exportSyncsEachDirectoryAfterItsFiles() throws IOException {
+        try (WriteTxn txn = backend.begin()) {
+            THREE.forEach(id -> ClusterTable.put(txn, member(id, false)));
+            ClusterTable.configuration(txn, membership(THREE, Set.of()));
+            txn.commit(RESTORED);
+        }
+        EtcdExport.Owner owner = new EtcdExport.Owner(new MemberIdentity(2, 1), 0);
+        Path events = directory.resolve("syncs.jfr");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            EtcdExport.run(backend, new EmptyLog(), owner, directory, "3.5.0", (bytes, of) -> {});
+            recording.dump(events);
+        }
+        assertThat(RecordingFile.readAllEvents(events).stream()
+                        .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+                        .map(event -> event.getString("path")))
+                .containsSubsequence(snap.resolve("db").toString(), snap.toString(), wal.toString());
     }
 
     private static final class EmptyLog implements LogReader {
