@@ -30,7 +30,7 @@ public final class EtcdSnapshot implements SnapshotSource {
     private final SnapshotMeta meta;
     private final StoreView view;
     private final @Nullable String version;
-    private final BboltStream file;
+    private @Nullable BboltStream file;
     private @Nullable ByteBuffer chunk;
     private boolean open = true;
 
@@ -39,8 +39,18 @@ public final class EtcdSnapshot implements SnapshotSource {
         this.meta = meta;
         this.view = view;
         this.version = version(view);
-        this.file = new BboltStream(
-                new EtcdView(view, new EtcdView.Position(meta.index(), meta.term()), version).buckets());
+    }
+
+    /**
+     * Computes the file layout at the first read, because that scans the whole store. The constructor runs on the raft
+     * thread, where the scan would delay heartbeats.
+     */
+    private BboltStream file() {
+        if (file == null) {
+            file = new BboltStream(
+                    new EtcdView(view, new EtcdView.Position(meta.index(), meta.term()), version).buckets());
+        }
+        return file;
     }
 
     private static @Nullable String version(StoreView view) {
@@ -75,7 +85,7 @@ public final class EtcdSnapshot implements SnapshotSource {
     public int read(ByteBuffer target) {
         int before = target.remaining();
         while (target.hasRemaining()) {
-            ByteBuffer next = chunk == null || !chunk.hasRemaining() ? file.next() : chunk;
+            ByteBuffer next = chunk == null || !chunk.hasRemaining() ? file().next() : chunk;
             chunk = next;
             if (next == null) {
                 break;
@@ -97,7 +107,9 @@ public final class EtcdSnapshot implements SnapshotSource {
     public void close() {
         if (open) {
             open = false;
-            file.close();
+            if (file != null) {
+                file.close();
+            }
             view.close();
         }
     }
