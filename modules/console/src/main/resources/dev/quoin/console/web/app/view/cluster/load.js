@@ -77,7 +77,7 @@ class Load extends Part {
       { name: "p99 request", values: millis(REQUESTS, 0.99) },
       { name: "p99 WAL fsync", values: millis(SYNCS, 0.99) },
     ];
-    return html`<quoin-chart .data=${{ title: "Latency", unit: "ms", times: history.times.slice(1), lines }}></quoin-chart>`;
+    return html`<quoin-chart .data=${{ title: "Latency (ms)", unit: "ms", times: history.times.slice(1), lines }}></quoin-chart>`;
   }
 }
 
