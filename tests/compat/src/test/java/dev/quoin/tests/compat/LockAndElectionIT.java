@@ -17,19 +17,26 @@ import dev.quoin.protocol.lock.LockResponse;
 import dev.quoin.protocol.lock.UnlockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
+import dev.quoin.protocol.rpc.LeaseLeasesRequest;
+import dev.quoin.protocol.rpc.LeaseLeasesResponse;
 import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.ApiStream;
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -82,6 +89,40 @@ class LockAndElectionIT {
                     .startsWith("door/");
             assertThatThrownBy(() -> client.call(EtcdMethods.LOCK_LOCK, lock(0x99), Message.class))
                     .hasMessageContaining("etcdserver: requested lease not found");
+        }
+    }
+
+    @Test
+    void quoinctlDoesNotRunItsCommandIfItsLeaseEndedWhileWaiting() {
+        ServerProgram server = ServerProgram.underTest();
+        try (Node node = NodeSpec.of(server, folder).start();
+                ApiClient client = node.client()) {
+            grant(client, 0x11);
+            LockResponse holder = client.call(EtcdMethods.LOCK_LOCK, lock(0x11), LockResponse.class);
+            Command lock = new Command(List.of(
+                    server.executable().resolveSibling("quoinctl").toString(),
+                    "--endpoints=" + node.ports().clientEndpoint(),
+                    "lock",
+                    "door",
+                    "echo",
+                    "inside"));
+            CompletableFuture<CommandResult> waiter =
+                    CompletableFuture.supplyAsync(() -> lock.run("", Duration.ofMinutes(1)));
+            awaitKeys(client, "door/", 2);
+            LeaseLeasesResponse leases = client.call(
+                    EtcdMethods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.class);
+            leases.getLeasesList().stream()
+                    .filter(lease -> lease.getID() != 0x11)
+                    .forEach(lease -> client.call(
+                            EtcdMethods.LEASE_REVOKE,
+                            LeaseRevokeRequest.newBuilder().setID(lease.getID()).build(),
+                            Message.class));
+            client.call(EtcdMethods.LOCK_UNLOCK, unlock(holder.getKey()), Message.class);
+
+            CommandResult result = waiter.join();
+            assertThat(result.text()).isEmpty();
+            assertThat(result.errors()).contains("mutex: session is expired");
+            assertThat(result.exitCode()).isEqualTo(1);
         }
     }
 

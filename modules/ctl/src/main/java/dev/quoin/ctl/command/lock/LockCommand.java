@@ -5,7 +5,6 @@ import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
-import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Interruption;
@@ -55,8 +54,14 @@ public final class LockCommand {
                 queue.leave(run.freshLimit());
                 throw ExitException.of(ExitCode.ERROR, CANCELLED);
             }
+            // If the lease ended during the wait, the key is gone, and another client may hold the lock.
+            RangeRequest get = RangeRequest.newBuilder().setKey(queue.key()).build();
+            RangeResponse held = client.call(EtcdMethods.KV_RANGE, get, RangeResponse.class, run.freshLimit());
+            if (held.getKvsCount() == 0) {
+                throw ExitException.of(ExitCode.ERROR, "mutex: session is expired");
+            }
             if (command.isEmpty()) {
-                hold(run, client, queue, session, stop);
+                hold(run, held, queue, session, stop);
             } else {
                 runUnder(run, queue, revision, command);
             }
@@ -72,13 +77,8 @@ public final class LockCommand {
         }
     }
 
-    private static void hold(Run run, Client client, Queue queue, Session session, CompletableFuture<Integer> stop)
+    private static void hold(Run run, RangeResponse held, Queue queue, Session session, CompletableFuture<Integer> stop)
             throws RpcException {
-        RangeRequest get = RangeRequest.newBuilder().setKey(queue.key()).build();
-        RangeResponse held = client.call(EtcdMethods.KV_RANGE, get, RangeResponse.class, run.freshLimit());
-        if (held.getKvsCount() == 0) {
-            throw ExitException.of(ExitCode.ERROR, "lock lost on init");
-        }
         run.printer().get(held, false);
         run.out().flush();
         CompletableFuture.anyOf(stop, session.lost())
